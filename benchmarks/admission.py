@@ -34,20 +34,20 @@ from rich.progress import Progress
 from rich.table import Table
 
 from benchmarks.harness import go, results
-from benchmarks.harness.place import Handler, Place
-from benchmarks.harness.usage import Usage
+from benchmarks.harness.place import AdmissionEnvironment, WebhookClient
+from benchmarks.harness.usage import ProcessUsage
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
 from tests.integration.webhook.harness import WebhookProcess, eventually
 
-APPLIES = 8
+CONCURRENT_APPLIES = 8
 """Number of reviews in flight in the concurrent measurement."""
 IN_FLIGHT = 32
 """Number of reviews in flight that saturates the webhook's CPU."""
 
 
 @dataclass(frozen=True)
-class Extent:
+class RunSize:
     """Size of a benchmark run.
 
     Attributes:
@@ -65,8 +65,8 @@ class Extent:
     starts: int
 
 
-FULL = Extent(sizes=(1_000, 10_000, 50_000), runs=5, reviews=64, updates=10_000, starts=3)
-QUICK = Extent(sizes=(1_000, 10_000), runs=2, reviews=32, updates=4_000, starts=1)
+FULL = RunSize(sizes=(1_000, 10_000, 50_000), runs=5, reviews=64, updates=10_000, starts=3)
+QUICK = RunSize(sizes=(1_000, 10_000), runs=2, reviews=32, updates=4_000, starts=1)
 
 
 @dataclass(frozen=True)
@@ -77,28 +77,28 @@ class Latency:
     p99: float
 
     @classmethod
-    def of(cls, times: Sequence[float]) -> Latency:
+    def from_samples(cls, times: Sequence[float]) -> Latency:
         return cls(statistics.median(times), statistics.quantiles(times, n=100)[98])
 
 
 @dataclass(frozen=True)
-class Comparison:
+class LatencyComparison:
     """Latencies of Freehold's webhook and of the listing baseline for the same reviews."""
 
-    ours: Latency
-    listing: Latency
+    freehold: Latency
+    baseline: Latency
 
     @property
     def p50_ratio(self) -> float:
-        return self.listing.p50 / self.ours.p50
+        return self.baseline.p50 / self.freehold.p50
 
     @property
     def p99_ratio(self) -> float:
-        return self.listing.p99 / self.ours.p99
+        return self.baseline.p99 / self.freehold.p99
 
 
 @dataclass(frozen=True)
-class Admission:
+class AdmissionCost:
     """Cost of admitting a new object.
 
     Attributes:
@@ -108,12 +108,12 @@ class Admission:
     """
 
     calls: float
-    alone: Comparison
-    together: Comparison
+    sequential: LatencyComparison
+    concurrent: LatencyComparison
 
 
 @dataclass(frozen=True)
-class Figures:
+class AdmissionResults:
     """Results of the benchmark.
 
     Attributes:
@@ -124,144 +124,155 @@ class Figures:
         start: Seconds from process start to readiness.
     """
 
-    admissions: Mapping[int, Admission]
+    admissions: Mapping[int, AdmissionCost]
     growth: float
     decisions: float
     mib: float
     start: float
 
     def json(self) -> dict[str, float]:
-        fewest, *_, most = self.admissions
-        largest = self.admissions[most]
+        min_size, *_, max_size = self.admissions
+        largest = self.admissions[max_size]
         return {
             "api_calls_per_create": max(each.calls for each in self.admissions.values()),
-            f"p50_ratio_{most}_to_{fewest}": round(self.growth, 2),
+            f"p50_ratio_{max_size}_to_{min_size}": round(self.growth, 2),
             "decisions_per_second_core": round(self.decisions),
-            f"p50_go_over_ours_{most}": round(largest.together.p50_ratio, 1),
-            f"p99_go_over_ours_{most}": round(largest.together.p99_ratio, 1),
-            f"p50_go_over_ours_{most}_alone": round(largest.alone.p50_ratio, 1),
-            f"p99_go_over_ours_{most}_alone": round(largest.alone.p99_ratio, 1),
+            f"p50_go_over_ours_{max_size}": round(largest.concurrent.p50_ratio, 1),
+            f"p99_go_over_ours_{max_size}": round(largest.concurrent.p99_ratio, 1),
+            f"p50_go_over_ours_{max_size}_alone": round(largest.sequential.p50_ratio, 1),
+            f"p99_go_over_ours_{max_size}_alone": round(largest.sequential.p99_ratio, 1),
             "memory_mib": round(self.mib),
             "start_seconds": round(self.start, 2),
         }
 
 
-async def _admission(place: Place, listing: Handler, extent: Extent) -> Admission:
-    for handler in (place.ours, listing):
-        if await handler.admits(place.taken()):
+async def _measure_admission(
+    environment: AdmissionEnvironment, baseline: WebhookClient, run_size: RunSize
+) -> AdmissionCost:
+    for handler in (environment.client, baseline):
+        if await handler.admits(environment.conflicting_review()):
             raise RuntimeError("a handler admits a second owner")
-    async with place.created(extent.reviews) as reviews:
-        before = place.requests()
-        await place.ours.seconds(reviews)
-        calls = (place.requests() - before) / extent.reviews
-    alone, together = [await _compare(place, listing, extent, at_once) for at_once in (1, APPLIES)]
-    return Admission(calls, alone, together)
+    async with environment.create_reviews(run_size.reviews) as reviews:
+        before = environment.request_count()
+        await environment.client.measure_latencies(reviews)
+        calls = (environment.request_count() - before) / run_size.reviews
+    sequential, concurrent = [
+        await _compare(environment, baseline, run_size, concurrency) for concurrency in (1, CONCURRENT_APPLIES)
+    ]
+    return AdmissionCost(calls, sequential, concurrent)
 
 
-async def _compare(place: Place, listing: Handler, extent: Extent, at_once: int) -> Comparison:
+async def _compare(
+    environment: AdmissionEnvironment, baseline: WebhookClient, run_size: RunSize, concurrency: int
+) -> LatencyComparison:
     """Measure both webhooks in alternating runs, so that Freehold's writes do not slow the baseline's lists."""
-    times: dict[Handler, list[float]] = {place.ours: [], listing: []}
-    for _ in range(extent.runs):
-        for handler, had in times.items():
-            async with place.created(extent.reviews) as reviews:
-                had.extend(await handler.seconds(reviews, at_once=at_once))
-    return Comparison(Latency.of(times[place.ours]), Latency.of(times[listing]))
+    times: dict[WebhookClient, list[float]] = {environment.client: [], baseline: []}
+    for _ in range(run_size.runs):
+        for handler, samples in times.items():
+            async with environment.create_reviews(run_size.reviews) as reviews:
+                samples.extend(await handler.measure_latencies(reviews, concurrency=concurrency))
+    return LatencyComparison(Latency.from_samples(times[environment.client]), Latency.from_samples(times[baseline]))
 
 
-async def _growth(small: Place, large: Place, extent: Extent) -> float:
+async def _measure_growth(small: AdmissionEnvironment, large: AdmissionEnvironment, run_size: RunSize) -> float:
     """Return the ratio of the median latencies of `large` and `small`, as the median over all runs."""
     ratios = []
-    for _ in range(extent.runs):
+    for _ in range(run_size.runs):
         times: tuple[list[float], list[float]] = [], []
-        async with small.created(extent.reviews) as here, large.created(extent.reviews) as there:
-            for pair in zip(here, there, strict=True):
-                for place, review, had in zip((small, large), pair, times, strict=True):
-                    had.extend(await place.ours.seconds([review]))
-        few, many = map(statistics.median, times)
-        ratios.append(many / few)
+        async with (
+            small.create_reviews(run_size.reviews) as small_reviews,
+            large.create_reviews(run_size.reviews) as large_reviews,
+        ):
+            for pair in zip(small_reviews, large_reviews, strict=True):
+                for environment, review, samples in zip((small, large), pair, times, strict=True):
+                    samples.extend(await environment.client.measure_latencies([review]))
+        small_median, large_median = map(statistics.median, times)
+        ratios.append(large_median / small_median)
     return statistics.median(ratios)
 
 
-async def _decisions(place: Place, updates: int) -> float:
+async def _measure_decision_rate(environment: AdmissionEnvironment, updates: int) -> float:
     """Return the number of reviews that need no claim, per CPU second of the webhook."""
-    reviews = itertools.repeat(await place.updated(), updates)
-    before = Usage.of(place.webhook.process.pid).seconds
-    await place.ours.seconds(reviews, at_once=IN_FLIGHT)
-    return updates / (Usage.of(place.webhook.process.pid).seconds - before)
+    reviews = itertools.repeat(await environment.update_review(), updates)
+    before = ProcessUsage.read(environment.webhook.process.pid).cpu_seconds
+    await environment.client.measure_latencies(reviews, concurrency=IN_FLIGHT)
+    return updates / (ProcessUsage.read(environment.webhook.process.pid).cpu_seconds - before)
 
 
-async def _start(webhook: WebhookProcess) -> float:
+async def _measure_startup(webhook: WebhookProcess) -> float:
     """Return the seconds that a new replica takes to become ready."""
-    another = replace(webhook)
+    replica = replace(webhook)
     started = time.monotonic()
-    another.start()
+    replica.start()
     try:
-        await eventually(another.ready, "another replica to be ready")
+        await eventually(replica.ready, "another replica to be ready")
         return time.monotonic() - started
     finally:
-        another.process.kill()
-        another.process.wait()
+        replica.process.kill()
+        replica.process.wait()
 
 
-def _most_mib(pid: int) -> float:
+def _peak_rss_mib(pid: int) -> float:
     """Return the peak resident memory of a process."""
     status = Path(f"/proc/{pid}/status").read_text()
-    found = re.search(r"VmHWM:\s+(\d+) kB", status)
-    return int(found[1]) / 1024 if found else 0.0
+    match = re.search(r"VmHWM:\s+(\d+) kB", status)
+    return int(match[1]) / 1024 if match else 0.0
 
 
 async def _measure(
-    control_planes: tuple[ControlPlane, ControlPlane], program: Path, extent: Extent, progress: Progress
-) -> Figures:
+    control_planes: tuple[ControlPlane, ControlPlane], program: Path, run_size: RunSize, progress: Progress
+) -> AdmissionResults:
     async with AsyncExitStack() as stack:
         small, large = [
-            await stack.enter_async_context(Place.open(each, Path(stack.enter_context(tempfile.TemporaryDirectory()))))
+            await stack.enter_async_context(
+                AdmissionEnvironment.open(each, Path(stack.enter_context(tempfile.TemporaryDirectory())))
+            )
             for each in control_planes
         ]
-        await small.grow(extent.sizes[0], progress)
-        listing = await _listing(large, program)
+        await small.grow(run_size.sizes[0], progress)
+        baseline = await _start_baseline(large, program)
         admissions = {}
-        for size in extent.sizes:
+        for size in run_size.sizes:
             await large.grow(size, progress)
-            admissions[size] = await _admission(large, listing, extent)
-        return Figures(
+            admissions[size] = await _measure_admission(large, baseline, run_size)
+        return AdmissionResults(
             admissions,
-            await _growth(small, large, extent),
-            await _decisions(large, extent.updates),
-            _most_mib(large.webhook.process.pid),
-            statistics.median([await _start(large.webhook) for _ in range(extent.starts)]),
+            await _measure_growth(small, large, run_size),
+            await _measure_decision_rate(large, run_size.updates),
+            _peak_rss_mib(large.webhook.process.pid),
+            statistics.median([await _measure_startup(large.webhook) for _ in range(run_size.starts)]),
         )
 
 
-async def _listing(place: Place, program: Path) -> Handler:
+async def _start_baseline(environment: AdmissionEnvironment, program: Path) -> WebhookClient:
     """Start the baseline webhook as an administrator, whom the API server never throttles."""
     (port,) = free_ports(1)
-    place.control_plane.spawn(
-        [str(program), f"--port={port}", f"--certificate-dir={place.webhook.folder}"],
-        env={"KUBECONFIG": str(place.control_plane.kubeconfig)},
-        log=place.webhook.folder / "listing.log",
+    environment.control_plane.spawn(
+        [str(program), f"--port={port}", f"--certificate-dir={environment.webhook.folder}"],
+        env={"KUBECONFIG": str(environment.control_plane.kubeconfig)},
+        log=environment.webhook.folder / "listing.log",
     )
-    handler = Handler(place.http, f"https://127.0.0.1:{port}/validate")
-    await eventually(handler.answers, "the comparison to listen")
+    handler = WebhookClient(environment.http, f"https://127.0.0.1:{port}/validate")
+    await eventually(handler.is_listening, "the comparison to listen")
     return handler
 
 
-def _print(figures: Figures, console: Console) -> None:
+def _print(metrics: AdmissionResults, console: Console) -> None:
     columns = ("objects", "at once", "calls", "ours p50", "p99", "list p50", "p99", "x p50", "x p99")
     table = Table(*columns, title="Admission of a new object; milliseconds, and how many times ours listing takes")
-    for size, each in figures.admissions.items():
-        for at_once, found in ((1, each.alone), (APPLIES, each.together)):
-            times = (found.ours.p50, found.ours.p99, found.listing.p50, found.listing.p99)
-            ratios = (found.p50_ratio, found.p99_ratio)
+    for size, cost in metrics.admissions.items():
+        for concurrency, comparison in ((1, cost.sequential), (CONCURRENT_APPLIES, cost.concurrent)):
+            times = (comparison.freehold.p50, comparison.freehold.p99, comparison.baseline.p50, comparison.baseline.p99)
+            ratios = (comparison.p50_ratio, comparison.p99_ratio)
             row = (*(f"{1000 * value:.1f}" for value in times), *(f"{value:.1f}" for value in ratios))
-            table.add_row(f"{size:,}", str(at_once), f"{each.calls:g}", *row)
+            table.add_row(f"{size:,}", str(concurrency), f"{cost.calls:g}", *row)
     console.print(table)
-    fewest, *_, most = figures.admissions
+    min_size, *_, max_size = metrics.admissions
     console.print(
-        f"p50 at {most:,} by p50 at {fewest:,}: {figures.growth:.2f}; target 1.2\n"
-        f"decisions without a claim by CPU second: {figures.decisions:,.0f}; target 2,000\n"
-        f"memory: {figures.mib:.0f} MiB; target 120\n"
-        f"ready after {figures.start:.2f} s; target 2",
+        f"p50 at {max_size:,} by p50 at {min_size:,}: {metrics.growth:.2f}; target 1.2\n"
+        f"decisions without a claim by CPU second: {metrics.decisions:,.0f}; target 2,000\n"
+        f"memory: {metrics.mib:.0f} MiB; target 120\n"
+        f"ready after {metrics.start:.2f} s; target 2",
         highlight=False,
     )
 
@@ -269,23 +280,23 @@ def _print(figures: Figures, console: Console) -> None:
 def run(
     *,
     quick: Annotated[bool, typer.Option("--quick", help="Fewer objects and runs: some two minutes.")] = False,
-    record: results.Record = False,
+    record: results.RecordOption = False,
 ) -> None:
     """Run the benchmark, and print a table and a final line of JSON. Takes about ten minutes."""
     console = Console()
-    program = go.built("admission_go")
+    program = go.build_program("admission_go")
     with ExitStack() as stack:
         control_planes = (
             stack.enter_context(ControlPlane(from_source=True)),
             stack.enter_context(ControlPlane(from_source=True)),
         )
         progress = stack.enter_context(Progress(console=console, transient=True))
-        extent = QUICK if quick else FULL
-        figures = asyncio.run(_measure(control_planes, program, extent, progress))
-    _print(figures, console)
+        run_size = QUICK if quick else FULL
+        metrics = asyncio.run(_measure(control_planes, program, run_size, progress))
+    _print(metrics, console)
     if record:
-        results.record("admission", figures.json())
-    print(orjson.dumps(figures.json()).decode())
+        results.record("admission", metrics.json())
+    print(orjson.dumps(metrics.json()).decode())
 
 
 if __name__ == "__main__":

@@ -18,11 +18,11 @@ import orjson
 import typer
 
 from benchmarks.harness import go
-from benchmarks.harness.course import Course
-from benchmarks.harness.estate import MIX, Estate, Item, Original, require_untouched
-from benchmarks.harness.installation import USER, Installation, reconciled, total, wait
-from benchmarks.harness.report import Report
-from benchmarks.harness.results import Record
+from benchmarks.harness.course import Timeline
+from benchmarks.harness.estate import SEEDED_KINDS, Dataset, DatasetItem, ResourceTemplate, require_no_writes
+from benchmarks.harness.installation import USER, Installation, metric_sum, poll_until, reconcile_count
+from benchmarks.harness.report import BenchmarkReport
+from benchmarks.harness.results import RecordOption
 from freehold.kinds.account.providerconfig import DEFAULT_ACCOUNT_RATE_LIMIT
 from freehold.kinds.registry import KINDS
 from freehold.kinds.resource import SNOWFLAKE_GROUP, VERSION
@@ -39,26 +39,26 @@ LABELS = {
 }
 
 
-def _statements(original: Original) -> dict[str, str]:
-    item = Item(original.item.kind, "@name", "@schema")
+def _statement_templates(template: ResourceTemplate) -> dict[str, str]:
+    item = DatasetItem(template.item.kind, "@name", "@schema")
     return {
         "show": item.kind.build_show(item.target).text,
         "describe": f"DESCRIBE TABLE {item.target.name.text}" if item.kind is TABLE else "",
-        "create": original.renamed(original.create, item),
+        "create": template.substitute_names(template.create, item),
     }
 
 
-def _manager(
-    program: Path, installation: Installation, estate: Estate
+def _start_go_operator(
+    program: Path, installation: Installation, dataset: Dataset
 ) -> tuple[subprocess.Popen[bytes], Callable[[], float]]:
     """Start the Go operator, and return its process and a function that counts its reconciles."""
     (port,) = free_ports(1)
-    endpoint, control_plane = installation.endpoint, installation.control_plane
+    emulator, control_plane = installation.emulator, installation.control_plane
     login = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": USER, "PASSWORD": PASSWORD}
-    statements = {kind.name: _statements(estate.originals[kind.name]) for kind in MIX}
+    statements = {kind.name: _statement_templates(dataset.templates[kind.name]) for kind in SEEDED_KINDS}
     settings = {
         "metrics": f"127.0.0.1:{port}",
-        "snowflake": {"url": f"https://{endpoint.host}:{endpoint.port}", "ca": endpoint.ca, "login": login},
+        "snowflake": {"url": f"https://{emulator.host}:{emulator.port}", "ca": emulator.ca, "login": login},
         "api": {"group": SNOWFLAKE_GROUP, "version": VERSION},
         "cached": sorted(KINDS.keys() - statements.keys()),
         "reconciled": statements,
@@ -70,59 +70,70 @@ def _manager(
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/metrics", timeout=5) as response:
             return str(response.read().decode())
 
-    return process, partial(total, metrics, "controller_runtime_reconcile_total", result="requeue_after")
+    return process, partial(metric_sum, metrics, "controller_runtime_reconcile_total", result="requeue_after")
 
 
-def _two_passes(course: Course, resources: int) -> dict[str, float]:
-    synced = course.until(resources)
-    resynced = course.until(synced.reconciles + resources, every=2)
+def _measure_sync_and_resync(timeline: Timeline, resources: int) -> dict[str, float]:
+    synced = timeline.wait_for_reconciles(resources)
+    resynced = timeline.wait_for_reconciles(synced.reconciles + resources, interval=2)
     return {
         "mib": synced.usage.mib,
         "seconds_to_synced": synced.seconds,
-        "cpu_seconds": synced.usage.seconds,
+        "cpu_seconds": synced.usage.cpu_seconds,
         "statements_per_resync": resynced.statements - synced.statements,
     }
 
 
-def _creates_per_second(estate: Estate, prefix: str, count: int) -> float:
+def _creates_per_second(dataset: Dataset, prefix: str, count: int) -> float:
     """Apply new resources, and return the create rate between the first and the last CREATE."""
-    endpoint = estate.tenant.endpoint
-    creates = partial(endpoint.statements, "^CREATE", since=endpoint.sequence, outcome="ok")
-    estate.declare(estate.items(prefix, count))
-    wait(lambda: len(creates()) >= count, f"{count} objects", every=3)
+    emulator = dataset.tenant.emulator
+    creates = partial(emulator.statements, "^CREATE", since=emulator.sequence, outcome="ok")
+    dataset.create(dataset.items(prefix, count))
+    poll_until(lambda: len(creates()) >= count, f"{count} objects", interval=3)
     first, *_, last = creates()
     return 1000 * (count - 1) / (last.time - first.time)
 
 
-def run(*, resources: int = 10_000, creates: int = 300, record: Record = False) -> None:
+def run(*, resources: int = 10_000, creates: int = 300, record: RecordOption = False) -> None:
     """Measure memory, initial sync, resync and create rate of both operators."""
-    program = go.built("comparison_go")
+    program = go.build_program("comparison_go")
     with Installation.open() as installation:
-        estate = Estate(installation)
-        estate.seed(resources)
-        process, reconciles = _manager(program, installation, estate)
+        dataset = Dataset(installation)
+        dataset.seed(resources)
+        process, reconciles = _start_go_operator(program, installation, dataset)
         try:
-            theirs = _two_passes(Course(process.pid, reconciles, installation.endpoint), resources + len(MIX))
-            theirs["creates_per_second"] = _creates_per_second(estate, "go", creates)
+            go_results = _measure_sync_and_resync(
+                Timeline(process.pid, reconciles, installation.emulator), resources + len(SEEDED_KINDS)
+            )
+            go_results["creates_per_second"] = _creates_per_second(dataset, "go", creates)
         finally:
             process.kill()
             process.wait()
-        estate.forget("go")
-        member = installation.member()
-        ours = _two_passes(Course(member.pid, partial(reconciled, member), installation.endpoint), estate.size)
-        require_untouched(member)
-        ours["creates_per_second"] = _creates_per_second(estate, "new", creates)
+        dataset.remove_from_etcd("go")
+        replica = installation.start_replica()
+        freehold_results = _measure_sync_and_resync(
+            Timeline(replica.pid, partial(reconcile_count, replica), installation.emulator), dataset.size
+        )
+        require_no_writes(replica)
+        freehold_results["creates_per_second"] = _creates_per_second(dataset, "new", creates)
 
-    sides = {"Freehold": ours, "Go": theirs}
-    report = Report("comparison", f"Freehold and a minimal operator in Go, {resources:,} resources", "figure", *sides)
-    for (name, label), panel in zip(LABELS.items(), report.panels("", *LABELS.values()), strict=True):
-        report.row(label, ours[name], theirs[name])
-        panel.bar_label(panel.bar(list(sides), [ours[name], theirs[name]], color=["C0", "grey"]), fmt="{:,.0f}")
-    budgeted = (side["statements_per_resync"] / DEFAULT_ACCOUNT_RATE_LIMIT.rate for side in sides.values())
-    report.row(
-        f"seconds of an account's budget for a resync (statements / {DEFAULT_ACCOUNT_RATE_LIMIT.rate})", *budgeted
+    sides = {"Freehold": freehold_results, "Go": go_results}
+    report = BenchmarkReport(
+        "comparison", f"Freehold and a minimal operator in Go, {resources:,} resources", "figure", *sides
     )
-    report.end({f"{name}_{who.lower()}": side[name] for name in LABELS for who, side in sides.items()}, record=record)
+    for (name, label), panel in zip(LABELS.items(), report.add_panels("", *LABELS.values()), strict=True):
+        report.add_row(label, freehold_results[name], go_results[name])
+        panel.bar_label(
+            panel.bar(list(sides), [freehold_results[name], go_results[name]], color=["C0", "grey"]), fmt="{:,.0f}"
+        )
+    rate_limited_seconds = (side["statements_per_resync"] / DEFAULT_ACCOUNT_RATE_LIMIT.rate for side in sides.values())
+    report.add_row(
+        f"seconds of an account's budget for a resync (statements / {DEFAULT_ACCOUNT_RATE_LIMIT.rate})",
+        *rate_limited_seconds,
+    )
+    report.finish(
+        {f"{name}_{operator.lower()}": side[name] for name in LABELS for operator, side in sides.items()}, record=record
+    )
 
 
 if __name__ == "__main__":

@@ -15,86 +15,92 @@ import orjson
 import typer
 
 from benchmarks.harness import stubs
-from benchmarks.harness.course import Course
-from benchmarks.harness.estate import Estate, require_untouched
-from benchmarks.harness.installation import USER, Installation, reconciled
-from benchmarks.harness.report import Goal, Report
-from benchmarks.harness.results import Record
-from benchmarks.harness.usage import Usage
+from benchmarks.harness.course import Timeline
+from benchmarks.harness.estate import Dataset, require_no_writes
+from benchmarks.harness.installation import USER, Installation, reconcile_count
+from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.results import RecordOption
+from benchmarks.harness.usage import ProcessUsage
 from freehold.generate.crd import build_crd
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import Controller
+from tests.harness.controllers import ControllerProcess
 
 
-class _WithStubs(Controller):
+class _ControllerWithStubs(ControllerProcess):
     @property
     def program(self) -> tuple[str, ...]:
         return sys.executable, "-m", stubs.__name__
 
 
-def _serve_stubs(control_plane: ControlPlane) -> None:
+def _install_stub_crds(control_plane: ControlPlane) -> None:
     """Install schemaless CRDs for the stub kinds, and allow the controller to watch them."""
     definitions = [build_crd(kind.resource) for kind in stubs.STUBS]
     for each in definitions:
         each["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object"}}
-    listed = orjson.dumps({"apiVersion": "v1", "kind": "List", "items": definitions}).decode()
-    control_plane.kubectl("create", "--validate=false", "-f", "-", input=listed)
+    manifest_list = orjson.dumps({"apiVersion": "v1", "kind": "List", "items": definitions}).decode()
+    control_plane.kubectl("create", "--validate=false", "-f", "-", input=manifest_list)
     group = stubs.STUBS[0].resource.path.group
     control_plane.kubectl("create", "clusterrole", "stubs", "--verb=list,watch", f"--resource=*.{group}")
     account = f"--serviceaccount={NAMESPACE}:freehold-schema"
     control_plane.kubectl("create", "clusterrolebinding", "stubs", "--clusterrole=stubs", account)
 
 
-def _start(installation: Installation, reconciles: int) -> tuple[float, Course]:
+def _measure_startup(installation: Installation, reconciles: int) -> tuple[float, Timeline]:
     """Start a replica, and return the seconds to its first reconcile and its timeline up to `reconciles`."""
-    member = installation.member(made_by=_WithStubs)
-    course = Course(member.pid, partial(reconciled, member), installation.endpoint)
-    first = course.until(1, every=0.1)
-    course.until(reconciles)
-    require_untouched(member)
-    member.stop()
-    return first.seconds, course
+    replica = installation.start_replica(controller_class=_ControllerWithStubs)
+    timeline = Timeline(replica.pid, partial(reconcile_count, replica), installation.emulator)
+    first = timeline.wait_for_reconciles(1, interval=0.1)
+    timeline.wait_for_reconciles(reconciles)
+    require_no_writes(replica)
+    replica.stop()
+    return first.seconds, timeline
 
 
-def run(*, resources: int = 10_000, starts: int = 5, record: Record = False) -> None:
+def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = False) -> None:
     """Measure memory and startup time. mib_10000_resources is scaled to 10,000 resources."""
     with Installation.open() as installation:
-        _serve_stubs(installation.control_plane)
-        estate = Estate(installation)
-        estate.tenant.provider(USER, budget=None)
-        first_of_few, few = _start(installation, estate.size)
-        account_before = Usage.of(installation.account.pid)
-        estate.seed(resources)
-        first, course = _start(installation, estate.size)
-        account = Usage.of(installation.account.pid)
-        firsts = [first, *(_start(installation, 1)[0] for _ in range(starts - 1))]
+        _install_stub_crds(installation.control_plane)
+        dataset = Dataset(installation)
+        dataset.tenant.apply_provider(USER, budget=None)
+        baseline_startup, baseline_timeline = _measure_startup(installation, dataset.size)
+        account_before = ProcessUsage.read(installation.account.pid)
+        dataset.seed(resources)
+        first, timeline = _measure_startup(installation, dataset.size)
+        account = ProcessUsage.read(installation.account.pid)
+        startup_times = [first, *(_measure_startup(installation, 1)[0] for _ in range(starts - 1))]
 
-    empty, synced = few.moments[-1], course.moments[-1]
-    above = (synced.usage.mib - empty.usage.mib) * 10_000 / resources
-    title = f"Start of a schema controller with {stubs.DECLARED} kinds"
-    report = Report("footprint", title, "figure", f"{len(estate.originals)} resources", f"{resources:,} more")
-    report.row("MiB resident", empty.usage.mib, synced.usage.mib)
-    report.row("MiB for 10,000 resources", "", above)
-    report.row("seconds to the first reconcile", first_of_few, median(firsts))
-    report.row(f"the same, least and most of {len(firsts)} starts", "", f"{min(firsts):.2f}, {max(firsts):.2f}")
-    report.row("seconds until all were reconciled", empty.seconds, synced.seconds)
-    report.row("processor seconds until then", empty.usage.seconds, synced.usage.seconds)
-    report.row("statements until then", empty.statements, synced.statements)
-    report.row("MiB of the account controller beside it", account_before.mib, account.mib)
-    report.row("bytes in etcd for a resource and its claim", "", estate.stored_bytes / resources)
-    memory, work = report.panels("seconds since the start", "MiB resident", "reconciles")
-    seconds = [each.seconds for each in course.moments]
-    memory.plot(seconds, [each.usage.mib for each in course.moments], label=f"{resources:,} resources")
-    memory.axhline(empty.usage.mib, color="grey", linestyle=":", label="without them")
-    work.plot(seconds, [each.reconciles for each in course.moments])
-    figures = {
-        "mib_10000_resources": above,
+    baseline, synced = baseline_timeline.points[-1], timeline.points[-1]
+    extra_mib = (synced.usage.mib - baseline.usage.mib) * 10_000 / resources
+    title = f"Start of a schema controller with {stubs.KIND_COUNT} kinds"
+    report = BenchmarkReport("footprint", title, "figure", f"{len(dataset.templates)} resources", f"{resources:,} more")
+    report.add_row("MiB resident", baseline.usage.mib, synced.usage.mib)
+    report.add_row("MiB for 10,000 resources", "", extra_mib)
+    report.add_row("seconds to the first reconcile", baseline_startup, median(startup_times))
+    report.add_row(
+        f"the same, least and most of {len(startup_times)} starts",
+        "",
+        f"{min(startup_times):.2f}, {max(startup_times):.2f}",
+    )
+    report.add_row("seconds until all were reconciled", baseline.seconds, synced.seconds)
+    report.add_row("processor seconds until then", baseline.usage.cpu_seconds, synced.usage.cpu_seconds)
+    report.add_row("statements until then", baseline.statements, synced.statements)
+    report.add_row("MiB of the account controller beside it", account_before.mib, account.mib)
+    report.add_row("bytes in etcd for a resource and its claim", "", dataset.stored_bytes / resources)
+    memory, work = report.add_panels("seconds since the start", "MiB resident", "reconciles")
+    seconds = [each.seconds for each in timeline.points]
+    memory.plot(seconds, [each.usage.mib for each in timeline.points], label=f"{resources:,} resources")
+    memory.axhline(baseline.usage.mib, color="grey", linestyle=":", label="without them")
+    work.plot(seconds, [each.reconciles for each in timeline.points])
+    metrics = {
+        "mib_10000_resources": extra_mib,
         "mib_total": synced.usage.mib,
-        "seconds_to_first_reconcile": median(firsts),
+        "seconds_to_first_reconcile": median(startup_times),
         "seconds_to_synced": synced.seconds,
     }
-    report.end(figures, Goal("mib_10000_resources", most=80), Goal("seconds_to_first_reconcile", most=5), record=record)
+    report.finish(
+        metrics, Goal("mib_10000_resources", maximum=80), Goal("seconds_to_first_reconcile", maximum=5), record=record
+    )
 
 
 if __name__ == "__main__":

@@ -18,29 +18,29 @@ from dataclasses import dataclass
 
 import typer
 
-from benchmarks.harness.estate import NAMESPACE, Estate, Item
-from benchmarks.harness.installation import USER, Installation, reconciled, total, wait
-from benchmarks.harness.report import Goal, Report
-from benchmarks.harness.results import Record
+from benchmarks.harness.estate import NAMESPACE, Dataset, DatasetItem
+from benchmarks.harness.installation import USER, Installation, metric_sum, poll_until, reconcile_count
+from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.results import RecordOption
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
 from freehold_controllers.reconciler.status import is_healthy
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from tests.harness.chart import register_webhook
-from tests.harness.controllers import Controller
-from tests.integration.controllers.tenant import AMPLE
-from tests.integration.webhook.harness import Site, eventually
+from tests.harness.controllers import ControllerProcess
+from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
+from tests.integration.webhook.harness import WebhookDeployment, eventually
 
-HEAD_START = 5
+WARM_UP_SECONDS = 5
 """Time that a load runs before the measurement starts."""
-PAUSE = 0.3
+PAUSE_SECONDS = 0.3
 """Pause between applies, so that samples cover different phases of the load."""
-MOST = 1000
+MAX_SAMPLES = 1000
 """Maximum number of resources that are applied and edited during one load."""
 
 
 @dataclass(frozen=True)
-class Sample:
+class ApplySample:
     """Timing of one apply.
 
     Attributes:
@@ -55,7 +55,7 @@ class Sample:
 
 
 @dataclass(frozen=True)
-class Times:
+class LoadLatencies:
     """Latencies under one load, in seconds, by operation (`new` or `edit`).
 
     Attributes:
@@ -65,115 +65,126 @@ class Times:
         queue_depth: Keys in the controller's queue at the end.
     """
 
-    acted: dict[str, Sequence[float]]
+    first_statement: dict[str, Sequence[float]]
     ready: dict[str, Sequence[float]]
-    others: float
-    waiting: float
+    background_rate: float
+    queue_depth: float
 
 
-async def _sample(kube: KubeClient, item: Item, request: Awaitable[Object]) -> Sample:
+async def _time_apply(kube: KubeClient, item: DatasetItem, request: Awaitable[Object]) -> ApplySample:
     """Send a request, and wait until the resource is Ready at the resulting generation."""
-    await asyncio.sleep(PAUSE)
+    await asyncio.sleep(PAUSE_SECONDS)
     sent, applied = time.time(), await request
     path, selector = item.kind.resource.path, f"metadata.name={item.name}"
     events = kube.watch(path, NAMESPACE, resource_version=applied.resource_version, field_selector=selector)
     async with aclosing(events):
         async for event in events:
             if is_healthy(event.object) and event.object.status["observedGeneration"] == applied.generation:
-                return Sample(item.name, sent, time.time() - sent)
+                return ApplySample(item.name, sent, time.time() - sent)
     raise TimeoutError(f"{item.kind.name} {item.name} did not get Ready")
 
 
-async def _times(
-    estate: Estate, member: Controller, items: Sequence[Item], over: Callable[[], bool] = lambda: False
-) -> Times:
-    await asyncio.sleep(HEAD_START)
-    endpoint, new, edits = estate.tenant.endpoint, [], []
-    sequence, before = endpoint.sequence, reconciled(member)
-    async with KubeClient.from_kubeconfig(estate.tenant.control_plane.kubeconfig) as kube:
+async def _measure_load(
+    dataset: Dataset,
+    replica: ControllerProcess,
+    items: Sequence[DatasetItem],
+    is_done: Callable[[], bool] = lambda: False,
+) -> LoadLatencies:
+    await asyncio.sleep(WARM_UP_SECONDS)
+    emulator, new, edits = dataset.tenant.emulator, [], []
+    sequence, before = emulator.sequence, reconcile_count(replica)
+    async with KubeClient.from_kubeconfig(dataset.tenant.control_plane.kubeconfig) as kube:
         for item in items:
             path, edit = item.kind.resource.path, {"spec": {"comment": "edited"}}
-            new.append(await _sample(kube, item, kube.create(path, item.manifest(), NAMESPACE)))
-            edits.append(await _sample(kube, item, kube.patch(path, item.name, NAMESPACE, edit)))
-            if over():
+            new.append(await _time_apply(kube, item, kube.create(path, item.manifest(), NAMESPACE)))
+            edits.append(await _time_apply(kube, item, kube.patch(path, item.name, NAMESPACE, edit)))
+            if is_done():
                 break
-    others = max(0, reconciled(member) - before - len(new) - len(edits)) / (time.time() - new[0].sent)
-    waiting = total(member.metrics, "freehold_queue_ready")
-    statements = endpoint.statements(since=sequence)
+    background_rate = max(0, reconcile_count(replica) - before - len(new) - len(edits)) / (time.time() - new[0].sent)
+    queue_depth = metric_sum(replica.metrics, "freehold_queue_ready")
+    statements = emulator.statements(since=sequence)
 
-    def acted(sample: Sample) -> float:
-        own = (each.time / 1000 - sample.sent for each in statements if f'"{sample.name}"' in each.query_tag)
-        return next(seconds for seconds in own if seconds > 0)
+    def time_to_first_statement(sample: ApplySample) -> float:
+        delays = (each.time / 1000 - sample.sent for each in statements if f'"{sample.name}"' in each.query_tag)
+        return next(seconds for seconds in delays if seconds > 0)
 
     samples = {"new": new, "edit": edits}.items()
-    return Times(
-        {what: [acted(each) for each in taken] for what, taken in samples},
-        {what: [each.ready for each in taken] for what, taken in samples},
-        others,
-        waiting,
+    return LoadLatencies(
+        {operation: [time_to_first_statement(each) for each in group] for operation, group in samples},
+        {operation: [each.ready for each in group] for operation, group in samples},
+        background_rate,
+        queue_depth,
     )
 
 
 async def _measure(
-    installation: Installation, estate: Estate, resources: int, flood: int, samples: int
-) -> dict[str, Times]:
-    neighbour = installation.tenant("neighbour")
-    site = Site(installation.control_plane, "freehold", Authority(), installation.folder)
+    installation: Installation, dataset: Dataset, resources: int, flood: int, samples: int
+) -> dict[str, LoadLatencies]:
+    neighbor = installation.create_tenant("neighbour")
+    site = WebhookDeployment(installation.control_plane, "freehold", LocalCA(), installation.folder)
     site.prepare()
     with closing(site):
-        webhook, member = site.replica(), installation.member()
+        webhook, replica = site.start_replica(), installation.start_replica()
         register_webhook(installation.control_plane, webhook.url, site.authority.pair.certificate)
         await eventually(webhook.ready, "the webhook to be ready")
-        wait(lambda: reconciled(member) >= estate.size, "the first pass")
-        times = {"idle": await _times(estate, member, estate.items("idle", samples))}
-        member.stop()
+        poll_until(lambda: reconcile_count(replica) >= dataset.size, "the first pass")
+        times = {"idle": await _measure_load(dataset, replica, dataset.items("idle", samples))}
+        replica.stop()
 
-        estate.seed(resources)
-        member = installation.member("--resync-interval=10")
-        wait(lambda: member.why_not() is None, "the lists")
-        times["resync"] = await _times(estate, member, estate.items("resync", samples))
-        member.stop()
+        dataset.seed(resources)
+        replica = installation.start_replica("--resync-interval=10")
+        poll_until(lambda: replica.unready_reason() is None, "the lists")
+        times["resync"] = await _measure_load(dataset, replica, dataset.items("resync", samples))
+        replica.stop()
 
-        estate.forget("synced")
-        member = installation.member()
-        wait(lambda: member.why_not() is None, "the lists")
-        for load, prefix, budget in (("flood_within_budget", "slow", None), ("flood", "fast", AMPLE)):
+        dataset.remove_from_etcd("synced")
+        replica = installation.start_replica()
+        poll_until(lambda: replica.unready_reason() is None, "the lists")
+        for load, prefix, rate_limit in (("flood_within_budget", "slow", None), ("flood", "fast", HIGH_RATE_LIMIT)):
             # The default rate limit applies only if no ProviderConfig of the account sets one.
-            for tenant in (estate.tenant, neighbour):
-                tenant.provider(USER, budget=budget)
-                tenant.ready("ProviderConfig", "default")
-            many = estate.items(f"many{prefix}", flood // 2)
+            for tenant in (dataset.tenant, neighbor):
+                tenant.apply_provider(USER, budget=rate_limit)
+                tenant.wait_ready("ProviderConfig", "default")
+            flood_items = dataset.items(f"many{prefix}", flood // 2)
             async with asyncio.TaskGroup() as tasks:
-                applying = tasks.create_task(estate.declaring(many, neighbour.namespace))
-                times[load] = await _times(estate, member, estate.items(prefix, MOST), applying.done)
+                applying = tasks.create_task(dataset.create_async(flood_items, neighbor.namespace))
+                times[load] = await _measure_load(dataset, replica, dataset.items(prefix, MAX_SAMPLES), applying.done)
     return times
 
 
-def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, record: Record = False) -> None:
+def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, record: RecordOption = False) -> None:
     """Measure the time from apply to Ready. A flood is sampled for as long as it is being applied."""
     with Installation.open() as installation:
-        times = asyncio.run(_measure(installation, Estate(installation), resources, flood, samples))
+        times = asyncio.run(_measure(installation, Dataset(installation), resources, flood, samples))
 
     columns = ("load", "applies", "others/s", "queued", "acted p50", "acted max", "Ready p50", "Ready max")
-    report = Report("latency", "Seconds from apply to the first statement and to Ready", *columns)
-    panels = report.panels("load", "seconds to the first statement", "seconds to Ready")
-    figures: dict[str, float] = {}
+    report = BenchmarkReport("latency", "Seconds from apply to the first statement and to Ready", *columns)
+    panels = report.add_panels("load", "seconds to the first statement", "seconds to Ready")
+    metrics: dict[str, float] = {}
     names = [load.replace("_", " ") for load in times]
-    for place, (load, each) in enumerate(times.items()):
-        for what, style, aside in (("new", "C0o", -0.1), ("edit", "C1o", 0.1)):
-            series = each.acted[what], each.ready[what]
+    for position, (load, latencies) in enumerate(times.items()):
+        for operation, style, offset in (("new", "C0o", -0.1), ("edit", "C1o", 0.1)):
+            series = latencies.first_statement[operation], latencies.ready[operation]
             summaries = [summary(values) for values in series for summary in (statistics.median, max)]
-            report.row(f"{names[place]}: {what}", len(series[0]), each.others, each.waiting, *summaries)
+            report.add_row(
+                f"{names[position]}: {operation}",
+                len(series[0]),
+                latencies.background_rate,
+                latencies.queue_depth,
+                *summaries,
+            )
             for panel, values in zip(panels, series, strict=True):
-                panel.plot([place + aside] * len(values), values, style, alpha=0.4, label=None if place else what)
+                panel.plot(
+                    [position + offset] * len(values), values, style, alpha=0.4, label=None if position else operation
+                )
                 panel.set_xticks(range(len(names)), names)
-        figures |= {
-            f"p50_seconds_{load}": statistics.median(each.ready["new"]),
-            f"max_seconds_{load}": max(each.ready["new"]),
-            f"max_seconds_to_act_on_edit_{load}": max(each.acted["edit"]),
+        metrics |= {
+            f"p50_seconds_{load}": statistics.median(latencies.ready["new"]),
+            f"max_seconds_{load}": max(latencies.ready["new"]),
+            f"max_seconds_to_act_on_edit_{load}": max(latencies.first_statement["edit"]),
         }
     panels[0].axhline(1, color="k", linestyle=":", label="goal")
-    report.end(figures, *(Goal(f"max_seconds_to_act_on_edit_{load}", most=1) for load in times), record=record)
+    report.finish(metrics, *(Goal(f"max_seconds_to_act_on_edit_{load}", maximum=1) for load in times), record=record)
 
 
 if __name__ == "__main__":

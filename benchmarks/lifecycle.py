@@ -20,15 +20,15 @@ from rich.console import Console
 from rich.table import Table
 
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
-from tests.harness.apiserver import WRITES, requests
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import WRITE_VERBS, count_requests
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import API, Tenant
 
-OBJECTS = 20
+OBJECTS_PER_KIND = 20
 """Number of warehouses, and of schemas in one database."""
 
 RESYNC_SECONDS = 5.0
@@ -37,7 +37,7 @@ _RESOURCES = ("claims", "warehouses", "databases", "schemas")
 
 
 @dataclass(frozen=True)
-class Cost:
+class PhaseCost:
     """Counts for one phase.
 
     Attributes:
@@ -53,56 +53,56 @@ class Cost:
     api_writes: int
 
 
-class Counted:
+class CostMeter:
     """Counts the statements and API requests of a phase."""
 
-    def __init__(self, control_plane: ControlPlane, endpoint: Endpoint) -> None:
+    def __init__(self, control_plane: ControlPlane, emulator: EmulatorProcess) -> None:
         self._control_plane = control_plane
-        self._endpoint = endpoint
+        self._emulator = emulator
 
-    def phase(self, act: Callable[[], None], own_writes: int) -> Cost:
+    def measure(self, action: Callable[[], None], own_writes: int) -> PhaseCost:
         """Run a phase and return its cost.
 
         Args:
             action: Triggers the phase and waits for it to finish.
             own_writes: Number of write requests that `action` itself sends.
         """
-        since, before = self._endpoint.sequence, requests(self._control_plane, _RESOURCES)
-        act()
-        statements = self._endpoint.statements("", since=since)
-        made = requests(self._control_plane, _RESOURCES) - before
+        since, before = self._emulator.sequence, count_requests(self._control_plane, _RESOURCES)
+        action()
+        statements = self._emulator.statements("", since=since)
+        request_counts = count_requests(self._control_plane, _RESOURCES) - before
         reads = sum(bool(re.match("SHOW|SELECT|DESC|USE", each.text)) for each in statements)
-        return Cost(
+        return PhaseCost(
             reads=reads,
             changes=len(statements) - reads,
-            api_reads=made["GET"],
-            api_writes=sum(made[verb] for verb in WRITES) - own_writes,
+            api_reads=request_counts["GET"],
+            api_writes=sum(request_counts[verb] for verb in WRITE_VERBS) - own_writes,
         )
 
 
 @contextmanager
-def _freehold() -> Iterator[tuple[ControlPlane, Endpoint, Controller]]:
+def _start_freehold() -> Iterator[tuple[ControlPlane, EmulatorProcess, ControllerProcess]]:
     """Start a control plane, the emulator and both controllers. The yielded controller is the schema controller."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(control_plane)
-        endpoint = Endpoint(folder, SEED)
-        stack.callback(endpoint.stop)
-        options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", f"--resync-interval={RESYNC_SECONDS:g}")
+        emulator = EmulatorProcess(folder, SEED)
+        stack.callback(emulator.stop)
+        options = (f"--allowed-hosts={emulator.host}:{emulator.port}", f"--resync-interval={RESYNC_SECONDS:g}")
         for domain in ("account", "schema"):
-            controller = Controller(control_plane, domain, folder, *options)
+            controller = ControllerProcess(control_plane, domain, folder, *options)
             controller.start()
             stack.callback(controller.kill)
-        yield control_plane, endpoint, controller
+        yield control_plane, emulator, controller
 
 
 def _manifests(size: str) -> str:
     def resource(kind: str, name: str, **spec: object) -> dict[str, object]:
-        stored = {"name": name.upper(), **spec}
-        return {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": stored}
+        full_spec = {"name": name.upper(), **spec}
+        return {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": full_spec}
 
-    numbers = range(OBJECTS)
+    numbers = range(OBJECTS_PER_KIND)
     return yaml.safe_dump_all(
         [
             resource("Database", "bench"),
@@ -112,42 +112,46 @@ def _manifests(size: str) -> str:
     )
 
 
-def _story(control_plane: ControlPlane, endpoint: Endpoint, schemas: Controller) -> Iterator[tuple[str, int, Cost]]:
+def _run_phases(
+    control_plane: ControlPlane, emulator: EmulatorProcess, schema_controller: ControllerProcess
+) -> Iterator[tuple[str, int, PhaseCost]]:
     """Yield the name, number of objects and cost of each phase."""
     control_plane.kubectl("create", "namespace", "bench")
-    tenant = Tenant(control_plane, endpoint, "bench")
-    tenant.provide("ANNA", PASSWORD)
-    tenant.ready("ProviderConfig", "default")
-    counted = Counted(control_plane, endpoint)
-    total = 2 * OBJECTS
+    tenant = Tenant(control_plane, emulator, "bench")
+    tenant.setup_provider("ANNA", PASSWORD)
+    tenant.wait_ready("ProviderConfig", "default")
+    meter = CostMeter(control_plane, emulator)
+    total = 2 * OBJECTS_PER_KIND
 
     def apply(size: str, generation: int) -> None:
         tenant.kubectl("apply", "--server-side", "-f", "-", input=_manifests(size))
-        until(lambda: _states(tenant) == [f"{generation}:{generation}:True"] * total, 120, "all to be ready")
+        wait_until(lambda: _states(tenant) == [f"{generation}:{generation}:True"] * total, 120, "all to be ready")
 
-    yield "create", total, counted.phase(lambda: apply("SMALL", 1), total + 1)
-    yield "change a field", total, counted.phase(lambda: apply("MEDIUM", 2), total + 1)
-    yield "resync, nothing changed", total, counted.phase(lambda: _one_resync(schemas), 0)
-    yield "delete", total, counted.phase(lambda: _delete(tenant), total + 1)
+    yield "create", total, meter.measure(lambda: apply("SMALL", 1), total + 1)
+    yield "change a field", total, meter.measure(lambda: apply("MEDIUM", 2), total + 1)
+    yield "resync, nothing changed", total, meter.measure(lambda: _wait_for_resync(schema_controller), 0)
+    yield "delete", total, meter.measure(lambda: _delete(tenant), total + 1)
 
 
-def _one_resync(schemas: Controller) -> None:
+def _wait_for_resync(schema_controller: ControllerProcess) -> None:
     """Wait until each schema has been reconciled once more, on average."""
-    before = schemas.reconciles("Schema")
-    until(
-        lambda: schemas.reconciles("Schema") >= before + OBJECTS, 10 * RESYNC_SECONDS, "schemas to be looked at again"
+    before = schema_controller.reconciles("Schema")
+    wait_until(
+        lambda: schema_controller.reconciles("Schema") >= before + OBJECTS_PER_KIND,
+        10 * RESYNC_SECONDS,
+        "schemas to be looked at again",
     )
 
 
 def _delete(tenant: Tenant) -> None:
     tenant.kubectl("delete", "warehouse,schema,database", "--all", "--wait=false")
-    until(lambda: not _states(tenant) and not tenant.get("Database", "bench"), 120, "all to be gone")
+    wait_until(lambda: not _states(tenant) and not tenant.get("Database", "bench"), 120, "all to be gone")
 
 
 def _states(tenant: Tenant) -> list[str]:
     """Return generation:observedGeneration:Ready of each warehouse and schema. Lists are not counted."""
-    facts = '{.metadata.generation}:{.status.observedGeneration}:{.status.conditions[?(@.type=="Ready")].status}'
-    output = f"--output=jsonpath={{range .items[*]}}{facts} {{end}}"
+    template = '{.metadata.generation}:{.status.observedGeneration}:{.status.conditions[?(@.type=="Ready")].status}'
+    output = f"--output=jsonpath={{range .items[*]}}{template} {{end}}"
     return tenant.kubectl("get", "warehouses,schemas", output).stdout.split()
 
 
@@ -156,16 +160,16 @@ def main() -> None:
     console = Console()
     columns = ("phase", "objects", "reads", "changes", "GETs", "API writes")
     table = Table(*columns, title="Cost an object, by phase of its life")
-    figures: dict[str, dict[str, float]] = {}
+    metrics: dict[str, dict[str, float]] = {}
     started = time.monotonic()
-    with _freehold() as (control_plane, endpoint, schemas):
-        for phase, objects, cost in _story(control_plane, endpoint, schemas):
-            each = {name: round(value / objects, 2) for name, value in vars(cost).items()}
-            figures[phase] = each
-            table.add_row(phase, str(objects), *(f"{value:.2f}" for value in each.values()))
+    with _start_freehold() as (control_plane, emulator, schema_controller):
+        for phase, objects, cost in _run_phases(control_plane, emulator, schema_controller):
+            per_object = {name: round(value / objects, 2) for name, value in vars(cost).items()}
+            metrics[phase] = per_object
+            table.add_row(phase, str(objects), *(f"{value:.2f}" for value in per_object.values()))
     console.print(table)
     console.print(f"{time.monotonic() - started:.0f} s in all", highlight=False)
-    print(orjson.dumps({"benchmark": "lifecycle", "per_object": figures}).decode())
+    print(orjson.dumps({"benchmark": "lifecycle", "per_object": metrics}).decode())
 
 
 if __name__ == "__main__":

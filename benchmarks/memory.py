@@ -20,68 +20,68 @@ from rich.table import Table
 
 from benchmarks.endpoint import PASSWORD, SEED
 from benchmarks.harness import results
-from benchmarks.harness.usage import Usage
+from benchmarks.harness.usage import ProcessUsage
 from benchmarks.observation import mib_per_10000_rows
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.driver import STATEMENT_TIMEOUT
 from freehold.snowflake.query_tag import session_tag
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
-from tests.harness.endpoint import Endpoint
+from tests.harness.endpoint import EmulatorProcess
 
-FIRST = 20
+WARM_UP_SESSIONS = 20
 """Sessions that are opened before measuring, to exclude memory that all sessions share."""
-MORE = 200
-AT_ONCE = 8
+MEASURED_SESSIONS = 200
+CONCURRENCY = 8
 
 
-async def _mib_per_connection(endpoint: Endpoint) -> float:
+async def _mib_per_connection(emulator: EmulatorProcess) -> float:
     settings = ConnectionSettings(
         provider="bench/default",
         account="FREEHOLD-DEVSTACK",
-        host=endpoint.host,
-        port=endpoint.port,
+        host=emulator.host,
+        port=emulator.port,
         user="BENCH",
         role="SYSADMIN",
         warehouse=None,
         credential=Password("the benchmark", PASSWORD),
-        ca_bundle=endpoint.ca,
+        ca_bundle=emulator.ca,
     )
-    turns = asyncio.Semaphore(AT_ONCE)
+    semaphore = asyncio.Semaphore(CONCURRENCY)
 
     async with AsyncExitStack() as stack:
 
         async def open_one() -> None:
-            async with turns:
+            async with semaphore:
                 session = await Session.open(settings, session_tag("bench"), STATEMENT_TIMEOUT)
                 stack.push_async_callback(session.connection.close)
 
-        async def used_after(count: int) -> float:
+        async def mib_after_opening(count: int) -> float:
             await asyncio.gather(*(open_one() for _ in range(count)))
             gc.collect()
-            return Usage.of(os.getpid()).mib
+            return ProcessUsage.read(os.getpid()).mib
 
-        before = await used_after(FIRST)
-        return (await used_after(MORE) - before) / MORE
+        before = await mib_after_opening(WARM_UP_SESSIONS)
+        return (await mib_after_opening(MEASURED_SESSIONS) - before) / MEASURED_SESSIONS
 
 
-def run(*, record: results.Record = False) -> None:
+def run(*, record: results.RecordOption = False) -> None:
     """Run the benchmark, and print a table and a final line of JSON. Takes about 30 seconds."""
     with tempfile.TemporaryDirectory() as folder:
-        endpoint = Endpoint(Path(folder), SEED)
+        emulator = EmulatorProcess(Path(folder), SEED)
         try:
-            connection = asyncio.run(_mib_per_connection(endpoint))
+            connection = asyncio.run(_mib_per_connection(emulator))
         finally:
-            endpoint.stop()
+            emulator.stop()
     rows = mib_per_10000_rows()
     table = Table("what", "MiB", title="Memory of a controller")
-    table.add_row(f"a session (mean of {MORE})", f"{connection:.3f}")
+    table.add_row(f"a session (mean of {MEASURED_SESSIONS})", f"{connection:.3f}")
     table.add_row("10,000 rows of SHOW TABLES in a snapshot", f"{rows:.2f}")
     Console().print(table)
-    figures = {"mib_per_connection": round(connection, 3), "mib_per_10000_rows": round(rows, 2)}
+    metrics = {"mib_per_connection": round(connection, 3), "mib_per_10000_rows": round(rows, 2)}
     if record:
-        results.record("memory", figures)
-    print(orjson.dumps(figures).decode())
+        results.record("memory", metrics)
+    print(orjson.dumps(metrics).decode())
 
 
 if __name__ == "__main__":

@@ -29,7 +29,7 @@ from rich.console import Console
 from rich.progress import Progress
 from rich.table import Table
 
-from benchmarks.endpoint import IN_FLIGHT, PASSWORD, Client
+from benchmarks.endpoint import IN_FLIGHT, PASSWORD, StatementClient
 from benchmarks.harness import results
 from freehold import planning, slots
 from freehold.kinds.account.grantprivilegestoaccountrole import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as GRANT
@@ -47,30 +47,30 @@ from freehold.snowflake.snapshots import ShowCache
 from freehold.sql import Sql
 from freehold_controllers.runtime.queue import FRESHNESS_FRACTION
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
-from tests.harness.apiserver import WRITES, requests
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import WRITE_VERBS, count_requests
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers import conftest
 from tests.integration.controllers.tenant import API, Tenant
 
 RESYNC = timedelta(minutes=5)
 INTERVALS = 4
 """Number of simulated resync intervals that are measured."""
-LIVE_RESYNC = timedelta(seconds=60)
-LIVE_TABLES = 1_000
+CONTROLLER_RESYNC = timedelta(seconds=60)
+CONTROLLER_TABLES = 1_000
 
 ROLE = "ACCOUNTADMIN"
 SEED = {"accounts": [{"users": {"BENCH": {"password": PASSWORD, "default_role": ROLE, "roles": [ROLE]}}}]}
 TAG = QueryTag("Table", "bench", "t", "")
 SPEC = {"name": "T", "databaseName": "D", "schemaName": "S", "columns": [{"name": "ID", "type": "NUMBER(38,0)"}]}
 
-WRITTEN = ("claims", "tables", "schemas", "databases", "providerconfigs", "events")
+WRITABLE_RESOURCES = ("claims", "tables", "schemas", "databases", "providerconfigs", "events")
 
 
 @dataclass
-class Clock:
+class SimulatedClock:
     """Simulated clock, in seconds."""
 
     now: float = 0.0
@@ -79,68 +79,70 @@ class Clock:
         return self.now
 
 
-Look = Callable[[float], Awaitable[object]]
+ObserveFunction = Callable[[float], Awaitable[object]]
 """Observes an object. It may use a cached observation that is newer than the given time."""
 
 
 # --- Snowflake client ---
 
 
-class Account:
+class ClientBenchmark:
     """Observes the objects of an account through the Snowflake client, and counts the statements."""
 
-    def __init__(self, endpoint: Endpoint, clock: Clock, snowflake: SnowflakeClient) -> None:
-        self._endpoint = endpoint
+    def __init__(self, emulator: EmulatorProcess, clock: SimulatedClock, snowflake: SnowflakeClient) -> None:
+        self._emulator = emulator
         self._clock = clock
         self._snowflake = snowflake
         self._settings = ConnectionSettings(
-            *("bench/default", "FREEHOLD-DEVSTACK", endpoint.host, endpoint.port, "BENCH", ROLE, None),
+            *("bench/default", "FREEHOLD-DEVSTACK", emulator.host, emulator.port, "BENCH", ROLE, None),
             Password("the benchmark", PASSWORD),
-            ca_bundle=endpoint.ca,
+            ca_bundle=emulator.ca,
         )
 
-    def look(self, kind: Kind, target: Target, depth: Depth = "shallow", details: Collection[str] = ()) -> Look:
+    def observer(
+        self, kind: Kind, target: Target, depth: Depth = "shallow", details: Collection[str] = ()
+    ) -> ObserveFunction:
         """Return a function that observes an object or a binding."""
 
-        async def look(not_before: float) -> None:
-            found = await self._snowflake.observe(
+        async def observe(not_before: float) -> None:
+            observation = await self._snowflake.observe(
                 self._settings, kind, target, depth, TAG, details=details, not_before=not_before
             )
-            if found is None:
+            if observation is None:
                 raise RuntimeError(f"{target} isn't there")
 
-        return look
+        return observe
 
-    async def statements(self, looks: Sequence[Look]) -> float:
+    async def statements_per_interval(self, observers: Sequence[ObserveFunction]) -> float:
         """Return the statements per interval if each object is observed once per interval, with jitter."""
-        waiting = [(0.0, number, 0.0) for number in range(len(looks))]
-        begun, sequence = self._clock.now, 0
+        schedule = [(0.0, number, 0.0) for number in range(len(observers))]
+        started, sequence = self._clock.now, 0
         while True:
-            due, number, interval = heapq.heappop(waiting)
+            due, number, interval = heapq.heappop(schedule)
             if sequence == 0 and due >= RESYNC.total_seconds():
                 # After the first interval, the schedules are spread out and every scope is known.
-                sequence = self._endpoint.sequence
+                sequence = self._emulator.sequence
             if due >= (1 + INTERVALS) * RESYNC.total_seconds():
                 break
-            self._clock.now = begun + due
-            await looks[number](self._clock.now - FRESHNESS_FRACTION * interval)
+            self._clock.now = started + due
+            await observers[number](self._clock.now - FRESHNESS_FRACTION * interval)
             interval = jittered(RESYNC)
-            heapq.heappush(waiting, (due + interval, number, interval))
-        return len(self._endpoint.statements(since=sequence)) / INTERVALS
+            heapq.heappush(schedule, (due + interval, number, interval))
+        return len(self._emulator.statements(since=sequence)) / INTERVALS
 
-    async def once(self, looks: Sequence[Look]) -> int:
+    async def statements_for_burst(self, observers: Sequence[ObserveFunction]) -> int:
         """Return the number of statements if all objects are observed at the same time."""
         self._clock.now += RESYNC.total_seconds()
-        sequence, now = self._endpoint.sequence, self._clock.now
-        await asyncio.gather(*(look(now) for look in looks))
-        return len(self._endpoint.statements(since=sequence))
+        sequence, now = self._emulator.sequence, self._clock.now
+        await asyncio.gather(*(observe(now) for observe in observers))
+        return len(self._emulator.statements(since=sequence))
 
 
-async def _fill(endpoint: Endpoint, progress: Progress) -> None:
+async def _populate(emulator: EmulatorProcess, progress: Progress) -> None:
     """Create ten schemas of 1,000 tables each, and 1,000 grants on their database."""
-    connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cadata=endpoint.ca), limit=IN_FLIGHT)
-    async with aiohttp.ClientSession(f"https://{endpoint.host}:{endpoint.port}", connector=connector) as http:
-        client = await Client.log_in(http)
+    connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cadata=emulator.ca), limit=IN_FLIGHT)
+    async with aiohttp.ClientSession(f"https://{emulator.host}:{emulator.port}", connector=connector) as http:
+        client = await StatementClient.log_in(http)
         for sql in ("CREATE DATABASE d", *(f"CREATE SCHEMA d.s{schema}" for schema in range(10))):
             await client.run(sql)
         tables = [f"CREATE TABLE d.s{number % 10}.t{number // 10} (id INT)" for number in range(10_000)]
@@ -150,9 +152,9 @@ async def _fill(endpoint: Endpoint, progress: Progress) -> None:
         await client.run_all(grants, progress, "1,000 grants")
 
 
-async def _layer(endpoint: Endpoint, progress: Progress) -> dict[str, float]:
-    await _fill(endpoint, progress)
-    clock = Clock()
+async def _measure_client(emulator: EmulatorProcess, progress: Progress) -> dict[str, float]:
+    await _populate(emulator, progress)
+    clock = SimulatedClock()
     tables = [TABLE.target(("D", f"S{number % 10}", f"T{number // 10}")) for number in range(10_000)]
     one_schema = [target for target in tables if target.parts[1] == "S0"]
     database, roles = (
@@ -162,12 +164,16 @@ async def _layer(endpoint: Endpoint, progress: Progress) -> dict[str, float]:
     grants = [GRANT.target_for(slots.grant("USAGE", database, role)) for role in roles]
     details = planning.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
     async with SnowflakeClient("bench", clock=clock) as snowflake:
-        account = Account(endpoint, clock, snowflake)
-        deep = [account.look(TABLE, each, "deep", details) for each in one_schema]
+        benchmark = ClientBenchmark(emulator, clock, snowflake)
+        deep = [benchmark.observer(TABLE, each, "deep", details) for each in one_schema]
         return {
-            "statements_10000_tables": await account.statements([account.look(TABLE, each) for each in tables]),
-            "statements_1000_grants": await account.statements([account.look(GRANT, each) for each in grants]),
-            "statements_deep_1000_tables": await account.once(deep),
+            "statements_10000_tables": await benchmark.statements_per_interval(
+                [benchmark.observer(TABLE, each) for each in tables]
+            ),
+            "statements_1000_grants": await benchmark.statements_per_interval(
+                [benchmark.observer(GRANT, each) for each in grants]
+            ),
+            "statements_deep_1000_tables": await benchmark.statements_for_burst(deep),
         }
 
 
@@ -185,25 +191,25 @@ async def _mib_per_10000_rows() -> float:
     async def read(_settings: ConnectionSettings, _query: Sql) -> Sequence[Row]:
         return [_row(number) for number in islice(numbers, PAGE_SIZE)]
 
-    snapshots = ShowCache(read, time.monotonic)
+    show_cache = ShowCache(read, time.monotonic)
     settings = ConnectionSettings("n/p", "O-A", "host", 443, "U", "R", None, Password("s", "p"))
     scope = enclosing_scope(TABLE, TABLE.target(("D", "S", "T")))
     gc.collect()
     tracemalloc.start()
     try:
-        snapshot = await snapshots.get(settings, scope, 0.0)
+        cached = await show_cache.get(settings, scope, 0.0)
         gc.collect()
         used, _ = tracemalloc.get_traced_memory()
     finally:
         tracemalloc.stop()
-    if snapshot.size != 10_000:
-        raise RuntimeError(f"{snapshot.size} rows were kept")
+    if cached.size != 10_000:
+        raise RuntimeError(f"{cached.size} rows were kept")
     return used / 2**20
 
 
 def _row(number: int) -> Row:
     """Return a row as the driver does, with new string objects even for equal values."""
-    same = {
+    shared_values = {
         "database_name": "SALES",
         "schema_name": "NIGHTLY",
         "kind": "TABLE",
@@ -211,8 +217,8 @@ def _row(number: int) -> Row:
         "cluster_by": "",
     }
     flags = ("is_external", "is_event", "is_hybrid", "is_iceberg", "is_dynamic", "is_immutable", "change_tracking")
-    more = ("automatic_clustering", "search_optimization", "enable_schema_evolution", "owner_role_type")
-    texts = {**same, **dict.fromkeys((*flags, *more), "OFF"), "retention_time": "1"}
+    other_columns = ("automatic_clustering", "search_optimization", "enable_schema_evolution", "owner_role_type")
+    strings = {**shared_values, **dict.fromkeys((*flags, *other_columns), "OFF"), "retention_time": "1"}
     return {
         "created_on": datetime.fromtimestamp(1_700_000_000 + number, UTC),
         "name": f"ORDERS_{number:05d}",
@@ -222,34 +228,34 @@ def _row(number: int) -> Row:
         "search_optimization_progress": 0,
         "search_optimization_bytes": 0,
         "budget": None,
-        **{column: str(text.encode(), "utf-8") for column, text in texts.items()},
+        **{column: str(text.encode(), "utf-8") for column, text in strings.items()},
     }
 
 
 # --- Controllers ---
 
 
-class Live:
+class ControllerBenchmark:
     """Both controllers and the tables that they manage."""
 
     def __init__(self, stack: ExitStack) -> None:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self._control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self._control_plane)
-        self._endpoint = Endpoint(folder, conftest.SEED)
-        stack.callback(self._endpoint.stop)
-        hosts = f"--allowed-hosts={self._endpoint.host}:{self._endpoint.port}"
-        resync = f"--resync-interval={LIVE_RESYNC.total_seconds():g}"
+        self._emulator = EmulatorProcess(folder, conftest.SEED)
+        stack.callback(self._emulator.stop)
+        hosts = f"--allowed-hosts={self._emulator.host}:{self._emulator.port}"
+        resync = f"--resync-interval={CONTROLLER_RESYNC.total_seconds():g}"
         account, self._schema = (
-            Controller(self._control_plane, domain, folder, hosts, resync) for domain in ("account", "schema")
+            ControllerProcess(self._control_plane, domain, folder, hosts, resync) for domain in ("account", "schema")
         )
         for controller in (account, self._schema):
             controller.start()
             stack.callback(controller.kill)
         self._control_plane.kubectl("create", "namespace", "bench")
-        self._tenant = Tenant(self._control_plane, self._endpoint, "bench")
-        self._tenant.provide("ANNA", conftest.PASSWORD)
-        self._tenant.ready("ProviderConfig", "default")
+        self._tenant = Tenant(self._control_plane, self._emulator, "bench")
+        self._tenant.setup_provider("ANNA", conftest.PASSWORD)
+        self._tenant.wait_ready("ProviderConfig", "default")
 
     def create(self) -> None:
         """Create the Table resources, and wait until all are Ready."""
@@ -258,43 +264,46 @@ class Live:
         manifests = [
             self._manifest("Database", "bench"),
             self._manifest("Schema", "bench", databaseRef=parents["databaseRef"]),
-            *(self._manifest("Table", f"t{number}", **parents, columns=columns) for number in range(LIVE_TABLES)),
+            *(self._manifest("Table", f"t{number}", **parents, columns=columns) for number in range(CONTROLLER_TABLES)),
         ]
-        listed = json.dumps({"apiVersion": "v1", "kind": "List", "items": manifests})
-        self._tenant.kubectl("apply", "--server-side", "-f", "-", input=listed)
+        manifest_list = json.dumps({"apiVersion": "v1", "kind": "List", "items": manifests})
+        self._tenant.kubectl("apply", "--server-side", "-f", "-", input=manifest_list)
         ready = 'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status} {end}'
 
         def all_ready() -> bool:
-            return self._tenant.kubectl("get", "tables", f"--output={ready}").stdout.split() == ["True"] * LIVE_TABLES
+            return (
+                self._tenant.kubectl("get", "tables", f"--output={ready}").stdout.split()
+                == ["True"] * CONTROLLER_TABLES
+            )
 
-        until(all_ready, 1800, "all tables to be ready")
+        wait_until(all_ready, 1800, "all tables to be ready")
 
-    def idle(self) -> dict[str, float]:
+    def measure_idle(self) -> dict[str, float]:
         """Measure the statements per resync of all tables, and the API writes during that time."""
-        self._await_looks(1)
-        sequence, before = self._endpoint.sequence, requests(self._control_plane, WRITTEN)
-        looks = self._await_looks(2)
-        statements = len(self._endpoint.statements("TABLE", since=sequence))
-        made = requests(self._control_plane, WRITTEN) - before
+        self._wait_for_resyncs(1)
+        sequence, before = self._emulator.sequence, count_requests(self._control_plane, WRITABLE_RESOURCES)
+        reconciles = self._wait_for_resyncs(2)
+        statements = len(self._emulator.statements("TABLE", since=sequence))
+        request_counts = count_requests(self._control_plane, WRITABLE_RESOURCES) - before
         return {
-            "statements_1000_tables": statements * LIVE_TABLES / looks,
-            "api_writes_idle_resync": sum(made[verb] for verb in WRITES),
+            "statements_1000_tables": statements * CONTROLLER_TABLES / reconciles,
+            "api_writes_idle_resync": sum(request_counts[verb] for verb in WRITE_VERBS),
         }
 
-    def _await_looks(self, times: int) -> float:
+    def _wait_for_resyncs(self, times: int) -> float:
         """Wait until each table has been reconciled `times` times on average, and return the reconcile count."""
-        begun = self._schema.reconciles("Table")
+        before = self._schema.reconciles("Table")
 
-        def looks() -> float:
-            return self._schema.reconciles("Table") - begun
+        def reconciles() -> float:
+            return self._schema.reconciles("Table") - before
 
-        until(lambda: looks() >= times * LIVE_TABLES, 600 * times, "tables to be looked at again")
-        return looks()
+        wait_until(lambda: reconciles() >= times * CONTROLLER_TABLES, 600 * times, "tables to be looked at again")
+        return reconciles()
 
     @staticmethod
     def _manifest(kind: str, name: str, **spec: object) -> dict[str, object]:
-        stored = {"name": name.upper(), **spec}
-        return {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": stored}
+        full_spec = {"name": name.upper(), **spec}
+        return {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": full_spec}
 
 
 # --- Report ---
@@ -307,30 +316,30 @@ TARGETS = {
 }
 
 
-def _print(figures: Mapping[str, float], console: Console) -> None:
+def _print(metrics: Mapping[str, float], console: Console) -> None:
     table = Table("figure", "value", "target", title="An interval in which nothing happens")
-    for name, value in figures.items():
+    for name, value in metrics.items():
         table.add_row(name, f"{value:g}", str(TARGETS.get(name, "")))
     console.print(table)
 
 
-def run(*, record: results.Record = False) -> None:
+def run(*, record: results.RecordOption = False) -> None:
     """Run the benchmark, and print a table and a final line of JSON. Takes about five minutes."""
     console = Console()
     with ExitStack() as stack:
-        endpoint = Endpoint(Path(stack.enter_context(tempfile.TemporaryDirectory())), SEED)
-        stack.callback(endpoint.stop)
+        emulator = EmulatorProcess(Path(stack.enter_context(tempfile.TemporaryDirectory())), SEED)
+        stack.callback(emulator.stop)
         with Progress(console=console, transient=True) as progress:
-            figures = asyncio.run(_layer(endpoint, progress))
+            metrics = asyncio.run(_measure_client(emulator, progress))
     with ExitStack() as stack:
-        live = Live(stack)
-        live.create()
-        figures |= live.idle()
-    figures = {name: round(value, 2) for name, value in sorted(figures.items())}
-    _print(figures, console)
+        benchmark = ControllerBenchmark(stack)
+        benchmark.create()
+        metrics |= benchmark.measure_idle()
+    metrics = {name: round(value, 2) for name, value in sorted(metrics.items())}
+    _print(metrics, console)
     if record:
-        results.record("observation", figures)
-    print(orjson.dumps(figures).decode())
+        results.record("observation", metrics)
+    print(orjson.dumps(metrics).decode())
 
 
 if __name__ == "__main__":

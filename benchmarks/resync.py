@@ -12,13 +12,13 @@ from typing import Annotated
 
 import typer
 
-from benchmarks.harness.course import Course
-from benchmarks.harness.estate import MIX, Estate, require_untouched
-from benchmarks.harness.installation import USER, Installation, reconciled
-from benchmarks.harness.report import Goal, Report
-from benchmarks.harness.results import Record
+from benchmarks.harness.course import Timeline
+from benchmarks.harness.estate import SEEDED_KINDS, Dataset, require_no_writes
+from benchmarks.harness.installation import USER, Installation, reconcile_count
+from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.results import RecordOption
 from freehold.kinds.resources import RESOURCES
-from tests.harness.apiserver import WRITES, requests
+from tests.harness.apiserver import WRITE_VERBS, count_requests
 
 _COUNTED = ("events", "secrets", "configmaps", "rolebindings", *(each.path.plural for each in RESOURCES))
 """All resource types that a controller may write, except Leases, whose renewals do not depend on the load."""
@@ -29,48 +29,50 @@ def run(
     resources: int = 10_000,
     interval: Annotated[int, typer.Option(help="Seconds between resyncs.")] = 300,
     resyncs: int = 2,
-    record: Record = False,
+    record: RecordOption = False,
 ) -> None:
     """Count the statements, API requests and CPU time of a resync."""
     with Installation.open() as installation:
-        endpoint, estate = installation.endpoint, Estate(installation)
-        estate.tenant.provider(USER, budget=None, resyncInterval=f"{interval}s")
-        estate.seed(resources)
-        member = installation.member()
-        course = Course(member.pid, partial(reconciled, member), endpoint)
-        course.until(estate.size)
-        require_untouched(member)
-        before = requests(installation.control_plane, _COUNTED)
-        begin, sequence = course.now(), endpoint.sequence
-        end = course.until(begin.reconciles + resyncs * estate.size, every=2)
-        statements = endpoint.statements(since=sequence)
-        made = requests(installation.control_plane, _COUNTED) - before
+        emulator, dataset = installation.emulator, Dataset(installation)
+        dataset.tenant.apply_provider(USER, budget=None, resyncInterval=f"{interval}s")
+        dataset.seed(resources)
+        replica = installation.start_replica()
+        timeline = Timeline(replica.pid, partial(reconcile_count, replica), emulator)
+        timeline.wait_for_reconciles(dataset.size)
+        require_no_writes(replica)
+        before = count_requests(installation.control_plane, _COUNTED)
+        begin, sequence = timeline.sample(), emulator.sequence
+        end = timeline.wait_for_reconciles(begin.reconciles + resyncs * dataset.size, interval=2)
+        statements = emulator.statements(since=sequence)
+        request_counts = count_requests(installation.control_plane, _COUNTED) - before
 
-    passes = (end.reconciles - begin.reconciles) / estate.size
-    scopes = tuple({item.kind.build_show_all(item.target).text for item in estate.items("any", resources)})
-    shared = sum(each.text.startswith(scopes) for each in statements)
-    figures = {
-        "statements_per_resync": len(statements) / passes,
-        "api_writes": sum(made[verb] for verb in WRITES),
-        "cpu_seconds": (end.usage.seconds - begin.usage.seconds) / passes,
+    measured_resyncs = (end.reconciles - begin.reconciles) / dataset.size
+    scopes = tuple({item.kind.build_show_all(item.target).text for item in dataset.items("any", resources)})
+    scope_queries = sum(each.text.startswith(scopes) for each in statements)
+    metrics = {
+        "statements_per_resync": len(statements) / measured_resyncs,
+        "api_writes": sum(request_counts[verb] for verb in WRITE_VERBS),
+        "cpu_seconds": (end.usage.cpu_seconds - begin.usage.cpu_seconds) / measured_resyncs,
     }
-    title = f"A resync of {resources:,} idle resources of {len(MIX)} kinds in {len(estate.schemas)} schemas"
-    report = Report("resync", title, "figure", "value")
-    report.row("statements", figures["statements_per_resync"])
-    report.row(f"of these, SHOW of one of the {len(scopes)} scopes", shared / passes)
-    report.row("of these, others: deep looks and single objects", (len(statements) - shared) / passes)
-    report.row("reads from the API server", (made["GET"] + made["LIST"]) / passes)
-    report.row("writes to the API server in all resyncs, without Leases", figures["api_writes"])
-    report.row("processor seconds of the controller", figures["cpu_seconds"])
-    report.row("seconds", (end.seconds - begin.seconds) / passes)
-    report.row("MiB resident before", begin.usage.mib)
-    report.row("MiB resident after", end.usage.mib)
-    panels = report.panels("seconds since the start", "reconciles", "statements", "processor seconds")
-    series = zip(*((each.reconciles, each.statements, each.usage.seconds) for each in course.moments), strict=True)
+    title = f"A resync of {resources:,} idle resources of {len(SEEDED_KINDS)} kinds in {len(dataset.schemas)} schemas"
+    report = BenchmarkReport("resync", title, "figure", "value")
+    report.add_row("statements", metrics["statements_per_resync"])
+    report.add_row(f"of these, SHOW of one of the {len(scopes)} scopes", scope_queries / measured_resyncs)
+    report.add_row(
+        "of these, others: deep looks and single objects", (len(statements) - scope_queries) / measured_resyncs
+    )
+    report.add_row("reads from the API server", (request_counts["GET"] + request_counts["LIST"]) / measured_resyncs)
+    report.add_row("writes to the API server in all resyncs, without Leases", metrics["api_writes"])
+    report.add_row("processor seconds of the controller", metrics["cpu_seconds"])
+    report.add_row("seconds", (end.seconds - begin.seconds) / measured_resyncs)
+    report.add_row("MiB resident before", begin.usage.mib)
+    report.add_row("MiB resident after", end.usage.mib)
+    panels = report.add_panels("seconds since the start", "reconciles", "statements", "processor seconds")
+    series = zip(*((each.reconciles, each.statements, each.usage.cpu_seconds) for each in timeline.points), strict=True)
     for panel, values in zip(panels, series, strict=True):
-        panel.plot([each.seconds for each in course.moments], values)
+        panel.plot([each.seconds for each in timeline.points], values)
         panel.axvspan(0, begin.seconds, color="0.92", label="first pass")
-    report.end(figures, Goal("api_writes", most=0), record=record)
+    report.finish(metrics, Goal("api_writes", maximum=0), record=record)
 
 
 if __name__ == "__main__":

@@ -18,24 +18,24 @@ from typing import Annotated
 
 import typer
 
-from benchmarks.harness.estate import Estate
-from benchmarks.harness.installation import USER, Installation, settled
-from benchmarks.harness.report import Goal, Report
-from benchmarks.harness.results import Record
+from benchmarks.harness.estate import Dataset
+from benchmarks.harness.installation import USER, Installation, wait_for_rebalance
+from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.results import RecordOption
 from freehold.kinds.schema.sequence import SEQUENCE
-from tests.harness.endpoint import Endpoint
-from tests.integration.controllers.tenant import AMPLE, Tenant
+from tests.harness.endpoint import EmulatorProcess
+from tests.integration.controllers.tenant import HIGH_RATE_LIMIT, Tenant
 
 STATEMENT_SECONDS = 0.5
 REPLICAS = (1, 2, 3)
-WARM_UP = 5
+WARM_UP_SECONDS = 5
 """Time for a new replica's login and first observations."""
-SHARING = 20
+SETTLE_SECONDS = 20
 """Time for rate shares to adjust to demand, which takes several Lease renewals."""
 
 
 @dataclass(frozen=True)
-class Window:
+class WindowRates:
     """Rates measured over one time window.
 
     Attributes:
@@ -46,29 +46,29 @@ class Window:
 
     creates: float
     statements: float
-    busy: float
+    cpu_utilization: float
 
 
-def _ticks() -> tuple[int, int]:
+def _cpu_ticks() -> tuple[int, int]:
     """Return the idle and total ticks of all CPUs (proc_stat(5))."""
     ticks = [int(each) for each in Path("/proc/stat").read_text().split()[1:9]]
     return ticks[3] + ticks[4], sum(ticks)
 
 
-def _window(endpoint: Endpoint, seconds: float, *, after: float) -> Window:
+def _measure_window(emulator: EmulatorProcess, seconds: float, *, after: float) -> WindowRates:
     time.sleep(after)
-    sequence, begun, before = endpoint.sequence, time.time(), _ticks()
+    sequence, started, before = emulator.sequence, time.time(), _cpu_ticks()
     time.sleep(seconds)
-    idle, spent = (now - then for now, then in zip(_ticks(), before, strict=True))
-    sent = [each for each in endpoint.statements(since=sequence) if 0 <= each.time / 1000 - begun < seconds]
-    return Window(sum(each.is_a("CREATE") for each in sent) / seconds, len(sent) / seconds, 1 - idle / spent)
+    idle, total = (now - then for now, then in zip(_cpu_ticks(), before, strict=True))
+    sent = [each for each in emulator.statements(since=sequence) if 0 <= each.time / 1000 - started < seconds]
+    return WindowRates(sum(each.is_a("CREATE") for each in sent) / seconds, len(sent) / seconds, 1 - idle / total)
 
 
-def _trickle(tenant: Tenant, ended: Event) -> None:
+def _apply_roles_slowly(tenant: Tenant, stop: Event) -> None:
     """Apply a new role every two seconds, as a light load for the account controller."""
     for number in itertools.count():
         tenant.apply("AccountRole", f"r{number}", spec={"name": f"R{number}"})
-        if ended.wait(2):
+        if stop.wait(2):
             return
 
 
@@ -78,47 +78,65 @@ def run(
     workers: Annotated[int, typer.Option(help="Resources that a member works on at a time.")] = 8,
     backlog: int = 1_500,
     schemas: int = 256,
-    record: Record = False,
+    record: RecordOption = False,
 ) -> None:
     """Measure creates per second by number of replicas, and the utilization of a rate limit."""
-    budget = math.ceil(2 * workers / STATEMENT_SECONDS)
+    rate_limit = math.ceil(2 * workers / STATEMENT_SECONDS)
     with Installation.open(f"--workers={workers}") as installation:
-        endpoint, estate = installation.endpoint, Estate(installation)
-        estate.seed(0, schemas)
-        estate.declare(estate.items("new", backlog, [SEQUENCE]))
+        emulator, dataset = installation.emulator, Dataset(installation)
+        dataset.seed(0, schemas)
+        dataset.create(dataset.items("new", backlog, [SEQUENCE]))
         # Without jitter the workers run in lockstep, and a window may gain or lose a whole batch.
-        endpoint.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, distribution="uniform", spread=0.2)
-        members, windows, held = [], [], []
+        emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, distribution="uniform", spread=0.2)
+        controllers, windows, shard_counts = [], [], []
         for _ in REPLICAS:
-            members.append(installation.member())
-            held.append("/".join(map(str, settled(members))))
-            windows.append(_window(endpoint, seconds, after=WARM_UP))
+            controllers.append(installation.start_replica())
+            shard_counts.append("/".join(map(str, wait_for_rebalance(controllers))))
+            windows.append(_measure_window(emulator, seconds, after=WARM_UP_SECONDS))
         # A burst of one second keeps previously saved tokens from distorting the window.
-        estate.tenant.provider(USER, budget=AMPLE | {"perAccount": {"rate": budget, "burst": budget}})
-        ended = Event()
+        dataset.tenant.apply_provider(
+            USER, budget=HIGH_RATE_LIMIT | {"perAccount": {"rate": rate_limit, "burst": rate_limit}}
+        )
+        stop = Event()
         with ThreadPoolExecutor() as threads:
-            trickle = threads.submit(_trickle, estate.tenant, ended)
+            trickle = threads.submit(_apply_roles_slowly, dataset.tenant, stop)
             try:
-                limited = _window(endpoint, seconds, after=SHARING)
+                limited = _measure_window(emulator, seconds, after=SETTLE_SECONDS)
             finally:
-                ended.set()
+                stop.set()
             trickle.result()
 
     title = f"Replicas of {workers} workers, statements of {1000 * STATEMENT_SECONDS:g} ms"
     columns = ("replicas", "partitions", "budget", "creates/s", "speed-up", "statements/s", "CPU share")
-    report = Report("scale", title, *columns)
-    one = windows[0].creates
-    for replicas, partitions, each in zip(REPLICAS, held, windows, strict=True):
-        report.row(replicas, partitions, "none", each.creates, each.creates / one, each.statements, f"{each.busy:.0%}")
-    report.row("3 + account", held[-1], budget, limited.creates, "", limited.statements, f"{limited.busy:.0%}")
-    creates, statements = report.panels("replicas", "creates a second", "statements a second")
+    report = BenchmarkReport("scale", title, *columns)
+    baseline = windows[0].creates
+    for replicas, shards, each in zip(REPLICAS, shard_counts, windows, strict=True):
+        report.add_row(
+            replicas,
+            shards,
+            "none",
+            each.creates,
+            each.creates / baseline,
+            each.statements,
+            f"{each.cpu_utilization:.0%}",
+        )
+    report.add_row(
+        "3 + account",
+        shard_counts[-1],
+        rate_limit,
+        limited.creates,
+        "",
+        limited.statements,
+        f"{limited.cpu_utilization:.0%}",
+    )
+    creates, statements = report.add_panels("replicas", "creates a second", "statements a second")
     names = [str(each) for each in REPLICAS]
     creates.bar_label(creates.bar(names, [each.creates for each in windows]), fmt="%.1f")
-    creates.plot(names, [one * each for each in REPLICAS], "k:", label="in proportion")
+    creates.plot(names, [baseline * each for each in REPLICAS], "k:", label="in proportion")
     statements.bar([*names, "3, with budget"], [each.statements for each in (*windows, limited)])
-    statements.hlines(budget, len(names) - 0.5, len(names) + 0.5, "k", ":", label="budget")
-    figures = {"speedup_3": windows[-1].creates / one, "share_of_budget": limited.statements / budget}
-    report.end(figures, Goal("speedup_3", least=2.7), Goal("share_of_budget", least=0.95), record=record)
+    statements.hlines(rate_limit, len(names) - 0.5, len(names) + 0.5, "k", ":", label="budget")
+    metrics = {"speedup_3": windows[-1].creates / baseline, "share_of_budget": limited.statements / rate_limit}
+    report.finish(metrics, Goal("speedup_3", minimum=2.7), Goal("share_of_budget", minimum=0.95), record=record)
 
 
 if __name__ == "__main__":

@@ -30,33 +30,33 @@ from rich.console import Console
 from rich.table import Table
 
 from benchmarks.harness import results
-from benchmarks.harness.sender import Sender
+from benchmarks.harness.sender import SenderConfig
 from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE, install_without_pods
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers import conftest
 from tests.integration.controllers.tenant import API, Tenant
 
-LATENCY = 0.05
-BUDGET = 40
+LATENCY_SECONDS = 0.05
+RATE_LIMIT = 40
 """Rate limit of the account in statements per second. Low enough for a busy machine."""
-SETTLING = 10.0
+SETTLE_SECONDS = 10.0
 """Time for rate shares to adjust to demand, which takes several Lease renewals."""
-MEASURED = 20.0
+WINDOW_SECONDS = 20.0
 
-SITUATIONS: dict[str, tuple[int | None, ...]] = {"two that want all": (None, None), "one that wants little": (None, 4)}
+SCENARIOS: dict[str, tuple[int | None, ...]] = {"two that want all": (None, None), "one that wants little": (None, 4)}
 """Statements per second of each sender. None means as many as the rate limit allows."""
 
 SENDERS = ("sender-0", "sender-1")
 
-HANGING = 19
+HANGING_PROVIDERS = 19
 WAREHOUSES = 10
 """Number of warehouses per hanging provider."""
 CHANGES = 31
@@ -65,24 +65,24 @@ WAREHOUSE = KINDS["Warehouse"].resource.path
 TARGETS = {"share_of_budget": ">= 0.95", "twentieth_provider_p50_ratio": "<= 1.2", "loop_stall_ms": "<= 50"}
 
 
-class Site:
+class ThroughputBenchmark:
     """An API server with the chart's objects, and an emulator with latency."""
 
     def __init__(self, stack: ExitStack) -> None:
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self.control_plane)
-        self.endpoint = Endpoint(self.folder, conftest.SEED)
-        stack.callback(self.endpoint.stop)
-        self.endpoint.fault(".*", "delay", seconds=LATENCY, times=None)
+        self.emulator = EmulatorProcess(self.folder, conftest.SEED)
+        stack.callback(self.emulator.stop)
+        self.emulator.fault(".*", "delay", seconds=LATENCY_SECONDS, times=None)
 
     # --- Senders ---
 
     @contextmanager
-    def senders(self, rates: Sequence[int | None]) -> Iterator[list[float]]:
+    def run_senders(self, rates: Sequence[int | None]) -> Iterator[list[float]]:
         """Run the senders. On exit, the yielded list holds the longest loop stall of each, in milliseconds."""
         stalls: list[float] = []
-        processes = [self._sender(name, rate) for name, rate in zip(SENDERS, rates, strict=True)]
+        processes = [self._start_sender(name, rate) for name, rate in zip(SENDERS, rates, strict=True)]
         try:
             yield stalls
         finally:
@@ -90,122 +90,128 @@ class Site:
                 process.send_signal(signal.SIGTERM)
             stalls += [float(process.communicate(timeout=60)[0]) for process in processes]
 
-    def _sender(self, name: str, rate: int | None) -> subprocess.Popen[bytes]:
+    def _start_sender(self, name: str, rate: int | None) -> subprocess.Popen[bytes]:
         (port,) = free_ports(1)
-        sender = Sender(
+        sender = SenderConfig(
             name=name,
             namespace=NAMESPACE,
             kubeconfig=self.control_plane.kubeconfig,
-            host=self.endpoint.host,
-            port=self.endpoint.port,
-            ca=self.endpoint.ca,
+            host=self.emulator.host,
+            port=self.emulator.port,
+            ca=self.emulator.ca,
             account="FREEHOLD-DEVSTACK",
             user="ANNA",
             password=conftest.PASSWORD,
-            budget=BUDGET,
+            budget=RATE_LIMIT,
             rate=rate,
             health_port=port,
         )
         command = [sys.executable, "-m", "benchmarks.harness.sender", sender.model_dump_json()]
         return subprocess.Popen(command, stdout=subprocess.PIPE)
 
-    def share(self, rates: Sequence[int | None]) -> tuple[float, float]:
+    def measure_utilization(self, rates: Sequence[int | None]) -> tuple[float, float]:
         """Return the fraction of the rate limit that is used, and the longest loop stall in milliseconds."""
-        with self.senders(rates) as stalls:
-            before = self.endpoint.sequence
-            until(lambda: all(self._sent(before, name) for name in SENDERS), 120, "statements to be sent")
-            time.sleep(SETTLING)
-            before, begun = self.endpoint.sequence, 1000 * time.time()
-            time.sleep(MEASURED)
-            sent = self._sent(before, "sender", begun, begun + 1000 * MEASURED)
-        return sent / (BUDGET * MEASURED), max(stalls)
+        with self.run_senders(rates) as stalls:
+            before = self.emulator.sequence
+            wait_until(
+                lambda: all(self._count_statements(before, name) for name in SENDERS), 120, "statements to be sent"
+            )
+            time.sleep(SETTLE_SECONDS)
+            before, started = self.emulator.sequence, 1000 * time.time()
+            time.sleep(WINDOW_SECONDS)
+            sent = self._count_statements(before, "sender", started, started + 1000 * WINDOW_SECONDS)
+        return sent / (RATE_LIMIT * WINDOW_SECONDS), max(stalls)
 
-    def _sent(self, sequence: int, by: str, begin: float = 0, end: float = math.inf) -> int:
+    def _count_statements(self, sequence: int, tag: str, begin: float = 0, end: float = math.inf) -> int:
         """Count the statements whose query tag contains `tag`, between two Unix times in milliseconds."""
-        entries = self.endpoint.since(sequence)
-        return sum(by in entry.query_tag and begin <= entry.time < end for entry in entries)
+        entries = self.emulator.since(sequence)
+        return sum(tag in entry.query_tag and begin <= entry.time < end for entry in entries)
 
     # --- Providers ---
 
-    async def ratio(self) -> tuple[float, float]:
+    async def measure_isolation(self) -> tuple[float, float]:
         """Return the median seconds of a change, before and while nineteen providers hang."""
-        controller = Controller(
+        controller = ControllerProcess(
             *(self.control_plane, "account", self.folder),
-            f"--allowed-hosts={self.endpoint.host}:{self.endpoint.port}",
+            f"--allowed-hosts={self.emulator.host}:{self.emulator.port}",
         )
         controller.start()
         try:
             self.control_plane.kubectl("create", "namespace", "bench")
-            tenant = Tenant(self.control_plane, self.endpoint, "bench")
-            self._declare(tenant)
+            tenant = Tenant(self.control_plane, self.emulator, "bench")
+            self._create_resources(tenant)
             async with KubeClient.from_kubeconfig(self.control_plane.kubeconfig) as kube:
-                before = await _change(kube, range(CHANGES))
-                self.endpoint.control.freeze(conftest.SILENT)
-                self._touch(tenant)
-                during = await _change(kube, range(CHANGES, 2 * CHANGES))
+                before = await _median_change_seconds(kube, range(CHANGES))
+                self.emulator.control.freeze(conftest.OUTAGE_ACCOUNT)
+                self._request_reconciles(tenant)
+                during = await _median_change_seconds(kube, range(CHANGES, 2 * CHANGES))
         finally:
             controller.kill()
         return before, during
 
-    def _declare(self, tenant: Tenant) -> None:
+    def _create_resources(self, tenant: Tenant) -> None:
         """Create the providers and their warehouses."""
-        tenant.provide("ANNA", conftest.PASSWORD)
-        silent = [f"silent{number}" for number in range(HANGING)]
+        tenant.setup_provider("ANNA", conftest.PASSWORD)
+        hanging = [f"silent{number}" for number in range(HANGING_PROVIDERS)]
         secret = {"secretRef": {"name": "default", "key": "password"}}
-        for each in silent:
-            tenant.provider("SAM", each, account=f"FREEHOLD-{conftest.SILENT}", credentials=secret)
-        tenant.ready("providerconfig", "default", *silent)
-        watch = {"managementPolicies": {"observeOnly": True}}
+        for each in hanging:
+            tenant.apply_provider("SAM", each, account=f"FREEHOLD-{conftest.OUTAGE_ACCOUNT}", credentials=secret)
+        tenant.wait_ready("providerconfig", "default", *hanging)
+        observe_only = {"managementPolicies": {"observeOnly": True}}
         items = [
-            _warehouse(f"{each}-{number}", name="WELL", providerRef={"name": each}, **watch)
-            for each in silent
+            _warehouse(f"{each}-{number}", name="WELL", providerRef={"name": each}, **observe_only)
+            for each in hanging
             for number in range(WAREHOUSES)
         ]
-        listed = {"apiVersion": "v1", "kind": "List", "items": [_warehouse("well", name="WELL"), *items]}
-        tenant.kubectl("apply", "--server-side", "-f", "-", input=orjson.dumps(listed).decode())
-        tenant.ready("warehouse", "well")
+        manifest_list = {"apiVersion": "v1", "kind": "List", "items": [_warehouse("well", name="WELL"), *items]}
+        tenant.kubectl("apply", "--server-side", "-f", "-", input=orjson.dumps(manifest_list).decode())
+        tenant.wait_ready("warehouse", "well")
 
-    def _touch(self, tenant: Tenant) -> None:
+    def _request_reconciles(self, tenant: Tenant) -> None:
         """Request a reconcile of all warehouses."""
         tenant.kubectl("annotate", "warehouses", "--all", "--overwrite", "freehold.dev/reconcile-now=1")
-        tenant.ready("warehouse", "well")
+        tenant.wait_ready("warehouse", "well")
 
 
 def _warehouse(resource: str, **spec: object) -> dict[str, object]:
     return {"apiVersion": API, "kind": "Warehouse", "metadata": {"name": resource}, "spec": spec}
 
 
-async def _change(kube: KubeClient, seconds: Sequence[int]) -> float:
+async def _median_change_seconds(kube: KubeClient, seconds: Sequence[int]) -> float:
     """Change the healthy provider's warehouse repeatedly, and return the median seconds until it is Ready."""
-    took = []
+    durations = []
     for each in seconds:
-        begun = time.monotonic()
+        started = time.monotonic()
         changed = await kube.patch(WAREHOUSE, "well", "bench", {"spec": {"autoSuspend": 60 + each}})
         watch = kube.watch(WAREHOUSE, "bench", resource_version=changed.resource_version)
         async with aclosing(watch) as events:
             async for event in events:
                 if event.object.name == "well" and _is_ready(event.object, changed.generation):
                     break
-        took.append(time.monotonic() - begun)
-    return statistics.median(took)
+        durations.append(time.monotonic() - started)
+    return statistics.median(durations)
 
 
-def _is_ready(found: Object, generation: int) -> bool:
+def _is_ready(resource: Object, generation: int) -> bool:
     return any(
         each.type == "Ready" and each.status == "True" and each.observed_generation == generation
-        for each in get_conditions(found)
+        for each in get_conditions(resource)
     )
 
 
-def _print(shares: dict[str, float], medians: tuple[float, float], figures: dict[str, float], console: Console) -> None:
-    table = Table("situation", "figure", title=f"Statements at {1000 * LATENCY:g} ms, {BUDGET} a second allowed")
+def _print(shares: dict[str, float], medians: tuple[float, float], metrics: dict[str, float], console: Console) -> None:
+    table = Table(
+        "situation", "figure", title=f"Statements at {1000 * LATENCY_SECONDS:g} ms, {RATE_LIMIT} a second allowed"
+    )
     for name, share in shares.items():
         table.add_row(f"{name}: part of the budget that was sent", f"{share:.3f}")
     table.add_row("all providers answer: median of a change", f"{1000 * medians[0]:.0f} ms")
-    table.add_row(f"{HANGING} of {HANGING + 1} hang: median of a change", f"{1000 * medians[1]:.0f} ms")
+    table.add_row(
+        f"{HANGING_PROVIDERS} of {HANGING_PROVIDERS + 1} hang: median of a change", f"{1000 * medians[1]:.0f} ms"
+    )
     console.print(table)
     for name, target in TARGETS.items():
-        console.print(f"{name}: {figures[name]:g}; target {target}", highlight=False)
+        console.print(f"{name}: {metrics[name]:g}; target {target}", highlight=False)
 
 
 def run(
@@ -214,19 +220,19 @@ def run(
     """Run the benchmark, and print a table and a final line of JSON. Takes about two minutes."""
     console = Console()
     with ExitStack() as stack:
-        site = Site(stack)
-        found = {name: site.share(rates) for name, rates in SITUATIONS.items()}
-        medians = asyncio.run(site.ratio())
-    shares = {name: share for name, (share, _) in found.items()}
-    figures = {
+        benchmark = ThroughputBenchmark(stack)
+        measurements = {name: benchmark.measure_utilization(rates) for name, rates in SCENARIOS.items()}
+        medians = asyncio.run(benchmark.measure_isolation())
+    shares = {name: share for name, (share, _) in measurements.items()}
+    metrics = {
         "share_of_budget": round(min(shares.values()), 3),
         "twentieth_provider_p50_ratio": round(medians[1] / medians[0], 2),
-        "loop_stall_ms": round(max(stall for _, stall in found.values()), 1),
+        "loop_stall_ms": round(max(stall for _, stall in measurements.values()), 1),
     }
-    _print(shares, medians, figures, console)
+    _print(shares, medians, metrics, console)
     if record:
-        results.record("throughput", figures)
-    print(orjson.dumps(figures).decode())
+        results.record("throughput", metrics)
+    print(orjson.dumps(metrics).decode())
 
 
 if __name__ == "__main__":

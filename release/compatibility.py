@@ -23,11 +23,11 @@ _REFRESH = "python -m release.compatibility --refresh"
 _RULES = "x-kubernetes-validations"
 
 
-def breaks(old: Path, new: Path) -> Iterator[str]:
+def breaking_changes(old: Path, new: Path) -> Iterator[str]:
     """Yield one line for each incompatible change between the CRDs in two folders."""
     for before in sorted(old.glob("*.yaml")):
         after = new / before.name
-        yield from narrowing.of_definition(_load(before), _load(after) if after.exists() else None)
+        yield from narrowing.crd_breaks(_load(before), _load(after) if after.exists() else None)
 
 
 def check(root: Path) -> None:
@@ -39,9 +39,9 @@ def check(root: Path) -> None:
     if not any((root / BASELINE).glob("*.yaml")):
         raise SystemExit(f"{BASELINE}/ has no CRDs. Restore it, or write it from the current CRDs: {_REFRESH}")
     accepted = {line for each in _load(root / ACCEPTED) or () for line in each["changes"]}
-    if refused := [line for line in breaks(root / BASELINE, root / CRDS) if line not in accepted]:
+    if unaccepted := [line for line in breaking_changes(root / BASELINE, root / CRDS) if line not in accepted]:
         raise SystemExit(
-            "\n".join(refused) + f"\nThese changes may reject or alter resources that are valid under {BASELINE}/. "
+            "\n".join(unaccepted) + f"\nThese changes may reject or alter resources that are valid under {BASELINE}/. "
             f"If they are intended:\n- before the first release, run `{_REFRESH}` and commit the result;\n"
             f"- after it, list each line and the reason in {ACCEPTED}, where docs/operations/upgrade.md allows it."
         )
@@ -53,29 +53,29 @@ def refresh_baseline(root: Path) -> None:
     (root / BASELINE).mkdir()
     for file in (root / CRDS).glob("*.yaml"):
         # With flow style for leaf collections and no wrapping, most fields take one line of a diff.
-        text = yaml.safe_dump(_reduced(_load(file)), default_flow_style=None, width=math.inf, allow_unicode=True)
+        text = yaml.safe_dump(_reduce_crd(_load(file)), default_flow_style=None, width=math.inf, allow_unicode=True)
         (root / BASELINE / file.name).write_text(f"# Written by `{_REFRESH}`; never edited by hand.\n{text}")
     lines = (root / ACCEPTED).read_text().splitlines(keepends=True)
     (root / ACCEPTED).write_text("".join(line for line in lines if line.startswith("#")))
 
 
-def _reduced(definition: Document) -> Document:
+def _reduce_crd(definition: Document) -> Document:
     """Return a CRD without metadata, printer columns, descriptions and the messages of rules."""
     versions = [
         {key: value for key, value in version.items() if key != "additionalPrinterColumns"}
-        | {"schema": {"openAPIV3Schema": _reduced_schema(version["schema"]["openAPIV3Schema"])}}
+        | {"schema": {"openAPIV3Schema": _reduce_schema(version["schema"]["openAPIV3Schema"])}}
         for version in definition["spec"]["versions"]
     ]
     return {"spec": definition["spec"] | {"versions": versions}}
 
 
-def _reduced_schema(schema: Document) -> Document:
+def _reduce_schema(schema: Document) -> Document:
     reduced = {key: value for key, value in schema.items() if key != "description"}
     if "properties" in schema:
-        reduced["properties"] = {name: _reduced_schema(each) for name, each in schema["properties"].items()}
+        reduced["properties"] = {name: _reduce_schema(each) for name, each in schema["properties"].items()}
     for keyword in ("items", "additionalProperties"):
         if isinstance(schema.get(keyword), dict):
-            reduced[keyword] = _reduced_schema(schema[keyword])
+            reduced[keyword] = _reduce_schema(schema[keyword])
     if _RULES in schema:
         reduced[_RULES] = [{"rule": each["rule"]} for each in schema[_RULES]]
     return reduced

@@ -10,10 +10,10 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.controlplane import prebuilt
+from freehold_devstack.controlplane import prebuilt_binaries
 from release import REPOSITORY, version
 
-MEMBERS = ("shared", "webhook", "controllers")
+PACKAGES = ("shared", "webhook", "controllers")
 
 NAMESPACE = "freehold-system"
 
@@ -35,30 +35,32 @@ def write(
     registry: Annotated[str, typer.Option(help="Where the manifest's images are pulled from.")],
 ) -> None:
     """Write the wheels, the two charts, the manifest for `kubectl apply -f`, and their checksums."""
-    helm = prebuilt().path("helm")
+    helm = prebuilt_binaries().path("helm")
     with tempfile.TemporaryDirectory() as scratch:
-        made = Path(scratch)
-        for member in MEMBERS:
-            _run(sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={made}", within=member)
-        _run(helm, "package", "charts/freehold", f"--destination={made}")
-        (chart,) = made.glob("*.tgz")
-        _run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={made}")
+        output = Path(scratch)
+        for package in PACKAGES:
+            _run(
+                sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}", directory=package
+            )
+        _run(helm, "package", "charts/freehold", f"--destination={output}")
+        (chart,) = output.glob("*.tgz")
+        _run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={output}")
         objects = _run(
             *(helm, "template", "freehold", str(chart), f"--namespace={NAMESPACE}", "--skip-tests"),
             f"--set=image.registry={registry},certificates.mode=selfManaged",
         )
         preamble = PREAMBLE.format(version=version.current(), registry=registry, namespace=NAMESPACE)
-        (made / "freehold.yaml").write_text(preamble + objects)
-        sums = [f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.name}\n" for each in sorted(made.iterdir())]
-        (made / "SHA256SUMS").write_text("".join(sums))
+        (output / "freehold.yaml").write_text(preamble + objects)
+        sums = [f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.name}\n" for each in sorted(output.iterdir())]
+        (output / "SHA256SUMS").write_text("".join(sums))
         folder.mkdir(parents=True, exist_ok=True)
-        for each in sorted(made.iterdir()):
+        for each in sorted(output.iterdir()):
             print(shutil.copy(each, folder))
     print(f"freehold.yaml pulls the images from {registry}; for another: make dist REGISTRY=HOST")
 
 
-def _run(*command: str, within: str = ".") -> str:
-    result = subprocess.run(command, cwd=REPOSITORY / within, capture_output=True, text=True, check=False)
+def _run(*command: str, directory: str = ".") -> str:
+    result = subprocess.run(command, cwd=REPOSITORY / directory, capture_output=True, text=True, check=False)
     if result.returncode:
         raise SystemExit(f"`{' '.join(command)}` failed:\n{result.stderr}")
     return result.stdout

@@ -17,7 +17,7 @@ def check() -> None:
         copy = Path(folder)
         shutil.copytree(REPOSITORY, copy, symlinks=True, ignore=_NOT_COPIED, copy_function=_copy, dirs_exist_ok=True)
         shutil.copy(REPOSITORY / ".dockerignore", copy)
-        for target, first in zip(images.TARGETS, images.project(REPOSITORY), strict=True):
+        for target, first in zip(images.TARGETS, images.project_images(REPOSITORY), strict=True):
             second = images.Image(first.reference, copy / f"{target}.tar")
             images.build(copy, target, second, "--no-cache")
             if not filecmp.cmp(first.archive, second.archive, shallow=False):

@@ -17,7 +17,7 @@ from urllib.parse import quote
 Component = dict[str, object]
 
 
-def bill(application: str) -> dict[str, object]:
+def build_sbom(application: str) -> dict[str, object]:
     """List the interpreter, Python distributions and system packages. `application` is the top-level distribution."""
     interpreter = _component("generic", "python", platform.python_version()) | {"type": "platform"}
     libraries = [_distribution(each) for each in metadata.distributions() if each.name != application]
@@ -26,7 +26,7 @@ def bill(application: str) -> dict[str, object]:
         "specVersion": "1.6",
         "version": 1,
         "metadata": {"component": _distribution(metadata.distribution(application)) | {"type": "application"}},
-        "components": sorted([interpreter, *libraries, *_system()], key=lambda each: str(each["purl"])),
+        "components": sorted([interpreter, *libraries, *_system_packages()], key=lambda each: str(each["purl"])),
     }
 
 
@@ -37,7 +37,7 @@ def _distribution(distribution: metadata.Distribution) -> Component:
     return component
 
 
-def _system() -> Iterator[Component]:
+def _system_packages() -> Iterator[Component]:
     program = shutil.which("dpkg-query")
     if program is None:
         sys.stderr.write("The base image has no dpkg-query: the bill of materials lacks its packages.\n")
@@ -56,4 +56,4 @@ def _component(origin: str, name: str, version: str, qualifiers: str = "") -> Co
 
 
 if __name__ == "__main__":
-    json.dump(bill(sys.argv[1]), sys.stdout, indent=1)
+    json.dump(build_sbom(sys.argv[1]), sys.stdout, indent=1)

@@ -36,7 +36,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> Longest
     return LongestFirst(config, log)
 
 
-WITH_GO = Path(__file__).with_name("chaos_postgres")
+GO_ALLOWED_DIR = Path(__file__).with_name("chaos_postgres")
 """A folder that only `make chaos-postgres` runs. Its tests may use Go without the marker."""
 
 
@@ -44,13 +44,13 @@ WITH_GO = Path(__file__).with_name("chaos_postgres")
 def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
     """Fail a test without the marker `go` if it or one of its fixtures needs Go, even if the build is cached."""
 
-    def refuse(module: GoModule) -> NoReturn:
+    def fail_test(module: GoModule) -> NoReturn:
         pytest.fail(
             f"{item.nodeid} needs Go for {module.title}, but `make test` must pass without Go: "
             "use the prebuilt programs, or add @pytest.mark.go"
         )
 
     with pytest.MonkeyPatch.context() as patch:
-        if not item.get_closest_marker("go") and not item.path.is_relative_to(WITH_GO):
-            patch.setattr(GoModule, "_go", property(refuse))
+        if not item.get_closest_marker("go") and not item.path.is_relative_to(GO_ALLOWED_DIR):
+            patch.setattr(GoModule, "_go", property(fail_test))
         return (yield)

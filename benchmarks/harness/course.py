@@ -6,13 +6,13 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from benchmarks.harness.installation import wait
-from benchmarks.harness.usage import Usage
-from tests.harness.endpoint import Endpoint
+from benchmarks.harness.installation import poll_until
+from benchmarks.harness.usage import ProcessUsage
+from tests.harness.endpoint import EmulatorProcess
 
 
 @dataclass(frozen=True, slots=True)
-class Moment:
+class TimelinePoint:
     """One sample of a controller process.
 
     Attributes:
@@ -24,24 +24,24 @@ class Moment:
     seconds: float
     reconciles: float
     statements: int
-    usage: Usage
+    usage: ProcessUsage
 
 
-class Course:
+class Timeline:
     """Samples a process that has just started."""
 
-    def __init__(self, pid: int, reconciles: Callable[[], float], endpoint: Endpoint) -> None:
-        self._begun, self._sequence = time.monotonic(), endpoint.sequence
-        self._pid, self._reconciles, self._endpoint = pid, reconciles, endpoint
-        self.moments: list[Moment] = []
+    def __init__(self, pid: int, reconciles: Callable[[], float], emulator: EmulatorProcess) -> None:
+        self._started_at, self._sequence = time.monotonic(), emulator.sequence
+        self._pid, self._reconciles, self._emulator = pid, reconciles, emulator
+        self.points: list[TimelinePoint] = []
 
-    def until(self, reconciles: float, every: float = 1.0) -> Moment:
+    def wait_for_reconciles(self, reconciles: float, interval: float = 1.0) -> TimelinePoint:
         """Sample every `interval` seconds, and return the first point with at least `reconciles`."""
-        wait(lambda: self.now().reconciles >= reconciles, f"{reconciles:,.0f} reconciles", every)
-        return self.moments[-1]
+        poll_until(lambda: self.sample().reconciles >= reconciles, f"{reconciles:,.0f} reconciles", interval)
+        return self.points[-1]
 
-    def now(self) -> Moment:
+    def sample(self) -> TimelinePoint:
         """Record and return a new point."""
-        done, sent = self._reconciles(), self._endpoint.sequence - self._sequence
-        self.moments.append(Moment(time.monotonic() - self._begun, done, sent, Usage.of(self._pid)))
-        return self.moments[-1]
+        done, sent = self._reconciles(), self._emulator.sequence - self._sequence
+        self.points.append(TimelinePoint(time.monotonic() - self._started_at, done, sent, ProcessUsage.read(self._pid)))
+        return self.points[-1]

@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 from freehold_devstack import cache
-from freehold_devstack.gomodule import FOLDER, GoModule
+from freehold_devstack.gomodule import MODULES_DIR, GoModule
 
 
-def built(name: str) -> Path:
+def build_program(name: str) -> Path:
     """Return the cached program for a folder of benchmarks/, building it if necessary.
 
     The build shares most compiled packages with the control plane.
@@ -19,7 +19,7 @@ def built(name: str) -> Path:
     folder = Path(__file__).parents[1] / name
     sources = sorted(folder.glob("*.go"))
     module = GoModule(
-        FOLDER / "kubernetes",
+        MODULES_DIR / "kubernetes",
         title=f"{name} on controller-runtime",
         main="sigs.k8s.io/controller-runtime",
         packages=tuple(map(str, sources)),

@@ -13,15 +13,15 @@ from prometheus_client.parser import text_string_to_metric_families
 from freehold.placement import SHARD_COUNT
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import Tenant
 
 USER = "ANNA"
 ROLE = "FREEHOLD"
 
-PATIENCE = 1800.0
+TIMEOUT_SECONDS = 1800.0
 """Timeout of every wait."""
 
 
@@ -36,17 +36,17 @@ class Installation:
 
     def __init__(self, stack: ExitStack, *options: str) -> None:
         self._stack = stack
-        self.identities: dict[Controller, str] = {}
+        self.identities: dict[ControllerProcess, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
         # Unused here, and they would compete with the controllers for CPU.
         for component in ("cert-manager", "kube-controller-manager"):
             self.control_plane.stop_component(component)
         install_without_pods(self.control_plane)
-        self.endpoint = Endpoint(self.folder, SEED)
-        stack.callback(self.endpoint.stop)
-        self._options = (f"--allowed-hosts={self.endpoint.host}:{self.endpoint.port}", *options)
-        self.account = self.member(domain="account")
+        self.emulator = EmulatorProcess(self.folder, SEED)
+        stack.callback(self.emulator.stop)
+        self._options = (f"--allowed-hosts={self.emulator.host}:{self.emulator.port}", *options)
+        self.account = self.start_replica(domain="account")
 
     @classmethod
     @contextmanager
@@ -59,41 +59,43 @@ class Installation:
         with ExitStack() as stack:
             yield cls(stack, *options)
 
-    def member(self, *options: str, domain: str = "schema", made_by: type[Controller] = Controller) -> Controller:
+    def start_replica(
+        self, *options: str, domain: str = "schema", controller_class: type[ControllerProcess] = ControllerProcess
+    ) -> ControllerProcess:
         """Start a controller with extra options, without waiting for readiness."""
         identity = f"{domain}-{len(self.identities)}"
-        controller = made_by(
+        controller = controller_class(
             self.control_plane, domain, self.folder, f"--identity={identity}", *self._options, *options
         )
         self.identities[controller] = identity
-        controller.begin()
+        controller.launch()
         self._stack.callback(controller.kill)
         return controller
 
-    def tenant(self, namespace: str) -> Tenant:
+    def create_tenant(self, namespace: str) -> Tenant:
         """Create a namespace with a verified ProviderConfig whose rate limit is never reached."""
         self.control_plane.kubectl("create", "namespace", namespace)
-        tenant = Tenant(self.control_plane, self.endpoint, namespace)
-        tenant.provide(USER, PASSWORD)
-        wait(lambda: self.account.why_not() is None, "the account controller")
-        tenant.ready("ProviderConfig", "default")
+        tenant = Tenant(self.control_plane, self.emulator, namespace)
+        tenant.setup_provider(USER, PASSWORD)
+        poll_until(lambda: self.account.unready_reason() is None, "the account controller")
+        tenant.wait_ready("ProviderConfig", "default")
         return tenant
 
 
-def wait(condition: Callable[[], bool], what: str, every: float = 0.5) -> None:
+def poll_until(condition: Callable[[], bool], description: str, interval: float = 0.5) -> None:
     """Poll a condition every `interval` seconds. The rate is fixed because polling loads the measured processes.
 
     Raises:
         TimeoutError: The condition did not hold within TIMEOUT_SECONDS.
     """
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + TIMEOUT_SECONDS
     while not condition():
         if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {PATIENCE:g} s in vain for {what}")
-        time.sleep(every)
+            raise TimeoutError(f"waited {TIMEOUT_SECONDS:g} s in vain for {description}")
+        time.sleep(interval)
 
 
-def total(metrics: Callable[[], str], name: str, **labels: str) -> float:
+def metric_sum(metrics: Callable[[], str], name: str, **labels: str) -> float:
     """Return the sum of a metric's series with these labels, or 0 if the process does not respond yet."""
     try:
         lines = [line for line in metrics().splitlines() if line.startswith((f"{name}{{", f"{name} "))]
@@ -103,16 +105,19 @@ def total(metrics: Callable[[], str], name: str, **labels: str) -> float:
     return sum(each.value for each in samples if labels.items() <= each.labels.items())
 
 
-def reconciled(controller: Controller) -> float:
+def reconcile_count(controller: ControllerProcess) -> float:
     """Return the number of reconciles that a controller has completed."""
-    return total(controller.metrics, "freehold_reconciles_total", result="done")
+    return metric_sum(controller.metrics, "freehold_reconciles_total", result="done")
 
 
-def settled(members: Sequence[Controller]) -> list[int]:
+def wait_for_rebalance(replicas: Sequence[ControllerProcess]) -> list[int]:
     """Wait until the shards are balanced, and return how many each replica owns."""
 
-    def held() -> list[int]:
-        return [int(total(each.metrics, "freehold_partitions")) for each in members]
+    def shard_counts() -> list[int]:
+        return [int(metric_sum(each.metrics, "freehold_partitions")) for each in replicas]
 
-    wait(lambda: sum(now := held()) == SHARD_COUNT and max(now) - min(now) <= 1, "the partitions to be divided")
-    return held()
+    poll_until(
+        lambda: sum(counts := shard_counts()) == SHARD_COUNT and max(counts) - min(counts) <= 1,
+        "the partitions to be divided",
+    )
+    return shard_counts()

@@ -28,12 +28,12 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
-from tests.harness.apiserver import requests
+from freehold_devstack.pki import LocalCA
+from tests.harness.apiserver import count_requests
 from tests.harness.chart import install_without_pods
-from tests.integration.webhook.harness import Account, Site, eventually, manifest
+from tests.integration.webhook.harness import VerifiedAccount, WebhookDeployment, eventually, manifest
 
-SEEDERS = 32
+SEED_CONCURRENCY = 32
 """Number of objects that are created concurrently."""
 
 NAMESPACE = "benchmark"
@@ -47,7 +47,7 @@ _PATH = WAREHOUSE.resource.path
 _PLURALS = frozenset(resource.path.plural for resource in RESOURCES)
 
 
-class Handler:
+class WebhookClient:
     """Client that calls an admission webhook as an API server does."""
 
     def __init__(self, http: aiohttp.ClientSession, url: str) -> None:
@@ -62,34 +62,34 @@ class Handler:
         """
         headers = {"Content-Type": "application/json"}
         async with self._http.post(self._url, data=review, headers=headers) as http:
-            answer = orjson.loads(await http.read())["response"]
-        if answer.get("warnings"):
-            raise RuntimeError(f"{self._url}: {answer['warnings']}")
-        return bool(answer["allowed"])
+            response = orjson.loads(await http.read())["response"]
+        if response.get("warnings"):
+            raise RuntimeError(f"{self._url}: {response['warnings']}")
+        return bool(response["allowed"])
 
-    async def answers(self) -> bool:
+    async def is_listening(self) -> bool:
         """Return whether the webhook accepts connections."""
         with suppress(aiohttp.ClientConnectionError):
             async with self._http.get(self._url):
                 return True
         return False
 
-    async def seconds(self, reviews: Iterable[bytes], *, at_once: int = 1) -> list[float]:
+    async def measure_latencies(self, reviews: Iterable[bytes], *, concurrency: int = 1) -> list[float]:
         """Send reviews in order, and return their latencies in seconds. All must be admitted."""
-        waiting, times = iter(reviews), list[float]()
+        pending, times = iter(reviews), list[float]()
 
-        async def ask() -> None:
-            for review in waiting:
+        async def send_pending() -> None:
+            for review in pending:
                 started = time.perf_counter()
                 if not await self.admits(review):
                     raise RuntimeError(f"{self._url} refuses what nobody owns")
                 times.append(time.perf_counter() - started)
 
-        await asyncio.gather(*(ask() for _ in range(at_once)))
+        await asyncio.gather(*(send_pending() for _ in range(concurrency)))
         return times
 
 
-class Place:
+class AdmissionEnvironment:
     """An API server with Freehold's webhook, and stored warehouses and claims.
 
     Attributes:
@@ -99,12 +99,12 @@ class Place:
     """
 
     def __init__(
-        self, control_plane: ControlPlane, kube: KubeClient, account: Account, http: aiohttp.ClientSession
+        self, control_plane: ControlPlane, kube: KubeClient, account: VerifiedAccount, http: aiohttp.ClientSession
     ) -> None:
         self.control_plane = control_plane
-        self.webhook = account.site.replicas[0]
+        self.webhook = account.deployment.replicas[0]
         self.http = http
-        self.ours = Handler(http, self.webhook.url)
+        self.client = WebhookClient(http, self.webhook.url)
         self._kube = kube
         self._account = account
         self._size = 0
@@ -112,7 +112,7 @@ class Place:
 
     @classmethod
     @asynccontextmanager
-    async def open(cls, control_plane: ControlPlane, folder: Path) -> AsyncIterator[Place]:
+    async def open(cls, control_plane: ControlPlane, folder: Path) -> AsyncIterator[AdmissionEnvironment]:
         """Install and start the webhook, and verify an account.
 
         Args:
@@ -121,17 +121,19 @@ class Place:
         """
         install_without_pods(control_plane)
         control_plane.kubectl("create", "namespace", NAMESPACE)
-        site = Site(control_plane, "freehold", Authority(), folder)
+        site = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
         site.prepare()
-        trust = ssl.create_default_context(cadata=site.authority.pair.certificate.decode())
+        tls_context = ssl.create_default_context(cadata=site.authority.pair.certificate.decode())
         async with AsyncExitStack() as stack:
             stack.callback(site.close)
-            site.register(site.replica().url)
-            http = await stack.enter_async_context(aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)))
+            site.register(site.start_replica().url)
+            http = await stack.enter_async_context(
+                aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=tls_context))
+            )
             kube = await stack.enter_async_context(KubeClient.from_kubeconfig(control_plane.kubeconfig))
             controller = await stack.enter_async_context(site.as_component("account"))
             await eventually(site.replicas[0].ready, "the webhook to be ready")
-            account = Account(kube, controller, site, "region.benchmark")
+            account = VerifiedAccount(kube, controller, site, "region.benchmark")
             await account.verify()
             yield cls(control_plane, kube, account, http)
 
@@ -139,7 +141,7 @@ class Place:
         """Create warehouses and their claims until there are `size` of each."""
         numbers = iter(progress.track(range(self._size, size), description=f"{size:,} objects and claims"))
         self._size = size
-        async with self._account.site.as_component("webhook") as kube:
+        async with self._account.deployment.as_component("webhook") as kube:
             store = ClaimStore(kube)
 
             async def work() -> None:
@@ -147,31 +149,31 @@ class Place:
                     stored = await self._kube.create(_PATH, self._warehouse(f"stored-{number}"), NAMESPACE)
                     await store.create(self._claim(stored))
 
-            await asyncio.gather(*(work() for _ in range(SEEDERS)))
+            await asyncio.gather(*(work() for _ in range(SEED_CONCURRENCY)))
 
     @asynccontextmanager
-    async def created(self, count: int) -> AsyncIterator[list[bytes]]:
+    async def create_reviews(self, count: int) -> AsyncIterator[list[bytes]]:
         """Yield CREATE reviews for new warehouses, and delete any resulting claims afterwards."""
         bodies = [self._warehouse(f"new-{next(self._serial)}") for _ in range(count)]
-        yield [_review("CREATE", body) for body in bodies]
+        yield [_build_review("CREATE", body) for body in bodies]
         for body in bodies:
             with suppress(NotFound):
                 await self._kube.delete(CLAIM.path, self._claim(Object(body)).name)
 
-    def taken(self) -> bytes:
+    def conflicting_review(self) -> bytes:
         """Return a CREATE review for a warehouse whose name in Snowflake is already claimed."""
         body = self._warehouse("stored-0")
-        return _review("CREATE", {**body, "metadata": {**body["metadata"], "name": "second"}})
+        return _build_review("CREATE", {**body, "metadata": {**body["metadata"], "name": "second"}})
 
-    async def updated(self) -> bytes:
+    async def update_review(self) -> bytes:
         """Return an UPDATE review that does not change the warehouse's identity."""
         old = (await self._kube.get(_PATH, "stored-0", NAMESPACE)).raw
-        return _review("UPDATE", {**old, "spec": {**old["spec"], "autoSuspend": 120}}, old)
+        return _build_review("UPDATE", {**old, "spec": {**old["spec"], "autoSuspend": 120}}, old)
 
-    def requests(self) -> int:
+    def request_count(self) -> int:
         """Return the number of API requests for Freehold's resources so far, excluding watches."""
-        counted = requests(self.control_plane, _PLURALS)
-        return counted.total() - counted["WATCH"]
+        counts = count_requests(self.control_plane, _PLURALS)
+        return counts.total() - counts["WATCH"]
 
     def _warehouse(self, name: str) -> dict[str, Any]:
         spec = {
@@ -195,7 +197,7 @@ class Place:
         return new_claim(identity, "ACME.PROD", holder)
 
 
-def _review(operation: str, new: Mapping[str, Any], old: Mapping[str, Any] | None = None) -> bytes:
+def _build_review(operation: str, new: Mapping[str, Any], old: Mapping[str, Any] | None = None) -> bytes:
     """Return a serialized AdmissionReview."""
     request = {
         "uid": "7d0c1a5e-0f5b-4a1c-9a56-0f6f0c1b2a3d",

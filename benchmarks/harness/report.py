@@ -23,18 +23,18 @@ class Goal:
         metric: Its name in the JSON output.
     """
 
-    figure: str
-    least: float = -math.inf
-    most: float = math.inf
+    metric: str
+    minimum: float = -math.inf
+    maximum: float = math.inf
 
-    def verdict(self, value: float) -> str:
+    def format_result(self, value: float) -> str:
         """Return whether a value meets the goal, as rich markup."""
-        word = "[green]met[/]" if self.least <= value <= self.most else "[bold red]MISSED[/]"
-        bound = f"at most {self.most:g}" if math.isfinite(self.most) else f"at least {self.least:g}"
-        return f"goal {word}: {self.figure} is {value:.3g}, and should be {bound}"
+        outcome = "[green]met[/]" if self.minimum <= value <= self.maximum else "[bold red]MISSED[/]"
+        bound = f"at most {self.maximum:g}" if math.isfinite(self.maximum) else f"at least {self.minimum:g}"
+        return f"goal {outcome}: {self.metric} is {value:.3g}, and should be {bound}"
 
 
-class Report:
+class BenchmarkReport:
     """Collects table rows and plot panels."""
 
     def __init__(self, benchmark: str, title: str, *columns: str) -> None:
@@ -46,20 +46,22 @@ class Report:
         self._figure = Figure(figsize=(10, 4), layout="constrained")
         self._figure.suptitle(title)
 
-    def row(self, *cells: str | float) -> None:
+    def add_row(self, *cells: str | float) -> None:
         """Add a row. Numbers are rounded to three significant digits, or to an integer from 100 up."""
-        texts = [each if isinstance(each, str) else format(each, ",.0f" if each >= 100 else ".3g") for each in cells]
-        self._table.add_row(*texts)
-        self._rows.append(dict(zip(self._columns, texts, strict=False)))
+        formatted = [
+            each if isinstance(each, str) else format(each, ",.0f" if each >= 100 else ".3g") for each in cells
+        ]
+        self._table.add_row(*formatted)
+        self._rows.append(dict(zip(self._columns, formatted, strict=False)))
 
-    def panels(self, across: str, *upwards: str) -> list[Axes]:
+    def add_panels(self, x_label: str, *y_labels: str) -> list[Axes]:
         """Add one panel per y-axis label, side by side."""
         return [
-            self._figure.add_subplot(1, len(upwards), place, xlabel=across, ylabel=label)
-            for place, label in enumerate(upwards, 1)
+            self._figure.add_subplot(1, len(y_labels), position, xlabel=x_label, ylabel=label)
+            for position, label in enumerate(y_labels, 1)
         ]
 
-    def end(self, figures: Mapping[str, float], *goals: Goal, record: bool) -> None:
+    def finish(self, metrics: Mapping[str, float], *goals: Goal, record: bool) -> None:
         """Print the table and save the plot.
 
         Without `record`, the plot is written to results/latest, which is not committed. A missed goal is reported but
@@ -73,9 +75,11 @@ class Report:
         plot = (results.FOLDER if record else results.FOLDER / "latest") / f"{self._benchmark}.png"
         plot.parent.mkdir(exist_ok=True)
         self._figure.savefig(plot)
-        rounded = {name: round(value, 3) for name, value in figures.items()}
+        rounded = {name: round(value, 3) for name, value in metrics.items()}
         if record:
             results.record(self._benchmark, rounded, table=self._rows)
-        Console(highlight=False).print(self._table, *(each.verdict(figures[each.figure]) for each in goals), sep="\n")
+        Console(highlight=False).print(
+            self._table, *(each.format_result(metrics[each.metric]) for each in goals), sep="\n"
+        )
         print(f"plot: {plot}")
         print(orjson.dumps(rounded).decode())

@@ -16,10 +16,10 @@ import typer
 
 FOLDER = Path(__file__).parents[1] / "results"
 
-Record = Annotated[bool, typer.Option("--record", help="Keep the figures in benchmarks/results.")]
+RecordOption = Annotated[bool, typer.Option("--record", help="Keep the figures in benchmarks/results.")]
 
 
-def record(benchmark: str, figures: Mapping[str, object], **details: object) -> Path:
+def record(benchmark: str, metrics: Mapping[str, object], **details: object) -> Path:
     """Overwrite the recorded result of a benchmark, and return the file.
 
     Args:
@@ -28,9 +28,9 @@ def record(benchmark: str, figures: Mapping[str, object], **details: object) -> 
     """
     result = {
         "date": datetime.now(UTC).date().isoformat(),
-        "machine": _machine(),
+        "machine": _describe_machine(),
         "command": " ".join(("python -m", f"benchmarks.{benchmark}", *sys.argv[1:])),
-        "figures": figures,
+        "figures": metrics,
         **details,
     }
     path = FOLDER / f"{benchmark}.json"
@@ -39,7 +39,7 @@ def record(benchmark: str, figures: Mapping[str, object], **details: object) -> 
     return path
 
 
-def _machine() -> str:
+def _describe_machine() -> str:
     """Describe the CPUs, memory, kernel and Python version."""
     model = re.search(r"^model name\s*: (.*)$", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30

@@ -39,7 +39,7 @@ _UNLIMITED = RateLimit(rate=10_000, burst=10_000)
 _QUERY = sql.keywords("SHOW WAREHOUSES")
 
 
-class Sender(BaseModel, frozen=True):
+class SenderConfig(BaseModel, frozen=True):
     """Settings of a sender.
 
     Attributes:
@@ -82,7 +82,7 @@ class Sender(BaseModel, frozen=True):
         )
 
 
-class Stalls:
+class StallMonitor:
     """Measures event loop stalls in CPU time, so that other load on the machine does not count.
 
     Attributes:
@@ -94,38 +94,38 @@ class Stalls:
 
     async def watch(self, tick: float = 0.01) -> NoReturn:
         while True:
-            begun, used = time.monotonic(), time.thread_time()
+            started, cpu_before = time.monotonic(), time.thread_time()
             await asyncio.sleep(tick)
-            late = time.monotonic() - begun - tick
-            self.longest = max(self.longest, min(late, time.thread_time() - used))
+            delay = time.monotonic() - started - tick
+            self.longest = max(self.longest, min(delay, time.thread_time() - cpu_before))
 
 
 async def _send(send: Callable[[], Awaitable[object]], rate: int | None) -> None:
     async with asyncio.TaskGroup() as tasks:
         if rate is None:
             for _ in range(IN_FLIGHT):
-                tasks.create_task(_go_on(send))
+                tasks.create_task(_send_forever(send))
         while rate is not None:
-            tasks.create_task(_once(send))
+            tasks.create_task(_send_once(send))
             await asyncio.sleep(1 / rate)
 
 
-async def _go_on(send: Callable[[], Awaitable[object]]) -> NoReturn:
+async def _send_forever(send: Callable[[], Awaitable[object]]) -> NoReturn:
     while True:
         await send()
 
 
-async def _once(send: Callable[[], Awaitable[object]]) -> None:
+async def _send_once(send: Callable[[], Awaitable[object]]) -> None:
     await send()
 
 
-async def _nothing(*_: object) -> Forget:
+async def _reconcile_nothing(*_: object) -> Forget:
     return Forget()
 
 
-async def main(sender: Sender) -> None:
+async def main(sender: SenderConfig) -> None:
     """Send statements until SIGTERM."""
-    sharing, stalls = RateLimitSharing(), Stalls()
+    sharing, stalls = RateLimitSharing(), StallMonitor()
     process_settings = ManagerSettings(
         name=sender.name,
         namespace=sender.namespace,
@@ -137,15 +137,15 @@ async def main(sender: Sender) -> None:
         SnowflakeClient("bench", rate_limiter=sharing.rate_limiter),
     )
     async with kube, snowflake:
-        facts = await snowflake.verify(sender.settings)
-        settings = replace(sender.settings, account_key=facts.key)
+        account_info = await snowflake.verify(sender.settings)
+        settings = replace(sender.settings, account_key=account_info.key)
         account = RateLimit(rate=sender.budget, burst=sender.budget)
-        sharing.rate_limiter.set_limits(facts.key, RateLimits(_UNLIMITED, account))
+        sharing.rate_limiter.set_limits(account_info.key, RateLimits(_UNLIMITED, account))
         watches = [Watch(LEASES, namespace=sender.namespace, map_change=sharing.on_lease_change)]
         process = Manager(kube, process_settings, watches, lease_annotations=sharing.lease_annotations)
         send = partial(snowflake.execute, settings, _QUERY, sender.tag)
         await process.run(
-            _nothing,
+            _reconcile_nothing,
             partial(_send, send, sender.rate),
             partial(sharing.run_early_renewals, process.replica.trigger_rebalance),
             stalls.watch,
@@ -154,4 +154,4 @@ async def main(sender: Sender) -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(main(Sender.model_validate_json(sys.argv[1])))
+    asyncio.run(main(SenderConfig.model_validate_json(sys.argv[1])))

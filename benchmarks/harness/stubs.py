@@ -13,7 +13,7 @@ from freehold.kinds import registry
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 
-DECLARED = 90
+KIND_COUNT = 90
 
 
 def _stub(number: int, kind: Kind) -> Kind:
@@ -21,7 +21,7 @@ def _stub(number: int, kind: Kind) -> Kind:
     return replace(kind, spec=cast("type[SnowflakeSpec]", spec), short_names=())
 
 
-STUBS = tuple(map(_stub, range(DECLARED - len(registry.KINDS)), cycle(registry.KINDS.values())))
+STUBS = tuple(map(_stub, range(KIND_COUNT - len(registry.KINDS)), cycle(registry.KINDS.values())))
 
 if __name__ == "__main__":
     # Must run before the controller's modules import KINDS.

@@ -8,7 +8,7 @@ from pathlib import Path
 
 
 @dataclass(frozen=True)
-class Usage:
+class ProcessUsage:
     """Resource usage of a process.
 
     Attributes:
@@ -16,11 +16,11 @@ class Usage:
         mib: Current resident memory.
     """
 
-    seconds: float
+    cpu_seconds: float
     mib: float
 
     @classmethod
-    def of(cls, pid: int) -> Usage:
+    def read(cls, pid: int) -> ProcessUsage:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
         pages = int(Path(f"/proc/{pid}/statm").read_text().split()[1])
         ticks = int(fields[11]) + int(fields[12])

@@ -15,10 +15,10 @@ from rich.console import Console
 from rich.table import Table
 
 from freehold_devstack.progress import console, task
-from tests.chaos.course import Death
+from tests.chaos.course import CrashPoint
 from tests.chaos.operations import OPERATIONS
-from tests.chaos.shard import Shard, Tally
-from tests.chaos.story import Story, stories
+from tests.chaos.shard import ScenarioResult, ScenarioRunner
+from tests.chaos.story import CrashScenario, all_scenarios
 from tests.harness.ending import end_on_sigterm
 
 
@@ -30,55 +30,55 @@ def main(
     """Kill a controller before and after each of its requests, and check that its successor recovers."""
     end_on_sigterm()
     number, count = map(int, shard.split("/"))
-    begun, whole = time.monotonic(), True
-    asked = tuple(only or [""])
+    started, completed = time.monotonic(), True
+    prefixes = tuple(only or [""])
 
-    def wanted(story: Story, death: Death) -> bool:
-        return name(story, death).startswith(asked)
+    def is_selected(scenario: CrashScenario, crash: CrashPoint) -> bool:
+        return run_name(scenario, crash).startswith(prefixes)
 
     # A scenario whose name matches no requested prefix needs no baseline run.
-    beginnings = tuple(each.partition(":")[0] for each in asked)
-    told = [each for each in stories()[number - 1 :: count] if str(each).startswith(beginnings)]
+    scenario_prefixes = tuple(each.partition(":")[0] for each in prefixes)
+    selected = [each for each in all_scenarios()[number - 1 :: count] if str(each).startswith(scenario_prefixes)]
     with task(f"crash test {shard}") as show:
 
-        def report(tally: Tally, death: Death | None, violation: str | None) -> None:
-            show(_progress(run.tallies))
+        def report(result: ScenarioResult, crash: CrashPoint | None, violation: str | None) -> None:
+            show(_format_progress(run.results))
             if violation is not None:
-                _tell(name(tally.story, death), violation)
+                _print_violation(run_name(result.scenario, crash), violation)
 
-        run = Shard(told, wanted, report)
+        run = ScenarioRunner(selected, is_selected, report)
         try:
             asyncio.run(run.run(lanes))
         except KeyboardInterrupt:
-            whole = False
+            completed = False
             console.print("interrupted: what follows is what came of it until then")
-    Console(stderr=True, width=120).print(_table(run.tallies))  # the default of 80 columns truncates kind names
-    typer.echo(json.dumps(_summary(run.tallies, time.monotonic() - begun)))
-    sys.exit(not whole or any(tally.violations for tally in run.tallies))
+    Console(stderr=True, width=120).print(_build_table(run.results))  # the default of 80 columns truncates kind names
+    typer.echo(json.dumps(_build_summary(run.results, time.monotonic() - started)))
+    sys.exit(not completed or any(result.violations for result in run.results))
 
 
-def name(story: Story, death: Death | None) -> str:
+def run_name(scenario: CrashScenario, crash: CrashPoint | None) -> str:
     """Return the name of a run, as accepted by `--only`."""
-    return f"{story}: {death or 'undisturbed'}"
+    return f"{scenario}: {crash or 'undisturbed'}"
 
 
-def _tell(run: str, violation: str) -> None:
+def _print_violation(run: str, violation: str) -> None:
     console.print(f"{run}\n{violation}", style="red", markup=False, soft_wrap=True)
     console.print(f"to repeat it: python -m tests.chaos --only {shlex.quote(run)}", markup=False, soft_wrap=True)
 
 
-def _kinds(tallies: Sequence[Tally]) -> list[str]:
-    return sorted({each.story.specimen.kind.name for each in tallies})
+def _kind_names(results: Sequence[ScenarioResult]) -> list[str]:
+    return sorted({each.scenario.template.kind.name for each in results})
 
 
-def _progress(tallies: Sequence[Tally]) -> str:
-    runs, violations = sum(each.runs for each in tallies), sum(len(each.violations) for each in tallies)
-    planned = sum(len(each.deaths) for each in tallies)
-    recorded = sum(each.recording is not None for each in tallies)
-    return f"{runs} of {planned} runs, {recorded} of {len(tallies)} stories recorded, {violations} violations"
+def _format_progress(results: Sequence[ScenarioResult]) -> str:
+    runs, violations = sum(each.runs for each in results), sum(len(each.violations) for each in results)
+    planned = sum(len(each.crashes) for each in results)
+    recorded = sum(each.baseline is not None for each in results)
+    return f"{runs} of {planned} runs, {recorded} of {len(results)} stories recorded, {violations} violations"
 
 
-def _table(tallies: Sequence[Tally]) -> Table:
+def _build_table(results: Sequence[ScenarioResult]) -> Table:
     """Build a table of run counts by kind and operation, summed over all variants."""
     table = Table(
         "kind",
@@ -89,21 +89,21 @@ def _table(tallies: Sequence[Tally]) -> Table:
         pad_edge=False,
         padding=(0, 1, 0, 0),
     )
-    for kind in _kinds(tallies):
-        of_kind = [each for each in tallies if each.story.specimen.kind.name == kind]
-        runs = [sum(each.runs for each in of_kind if each.story.operation is operation) for operation in OPERATIONS]
+    for kind in _kind_names(results):
+        of_kind = [each for each in results if each.scenario.template.kind.name == kind]
+        runs = [sum(each.runs for each in of_kind if each.scenario.operation is operation) for operation in OPERATIONS]
         table.add_row(kind, *map(str, runs), str(sum(len(each.violations) for each in of_kind)))
     return table
 
 
-def _summary(tallies: Sequence[Tally], seconds: float) -> dict[str, object]:
+def _build_summary(results: Sequence[ScenarioResult], seconds: float) -> dict[str, object]:
     return {
-        "kinds": _kinds(tallies),
-        "stories": len(tallies),
-        "killPoints": sum(len({death.request for death in each.deaths}) for each in tallies),
-        "runs": sum(each.runs for each in tallies),
-        "missed": sum(each.missed for each in tallies),
-        "violations": sum(len(each.violations) for each in tallies),
+        "kinds": _kind_names(results),
+        "stories": len(results),
+        "killPoints": sum(len({crash.request for crash in each.crashes}) for each in results),
+        "runs": sum(each.runs for each in results),
+        "missed": sum(each.missed for each in results),
+        "violations": sum(len(each.violations) for each in results),
         "seconds": round(seconds),
     }
 

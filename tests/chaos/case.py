@@ -13,22 +13,22 @@ from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from tests.chaos import account, gate
-from tests.chaos.account import BLIND_ROLE, ROLE, STRANGER, Parts, Row
+from tests.chaos.account import FOREIGN_ROLE, LIMITED_ROLE, ROLE, Parts, Row
 from tests.chaos.lane import Lane
-from tests.chaos.samples import PLATFORM
-from tests.chaos.specimens import Specimen
+from tests.chaos.samples import PLATFORM_NAMESPACE
+from tests.chaos.specimens import ResourceTemplate
 from tests.chaos.waiting import until
-from tests.chaos.world import World
+from tests.chaos.world import ChaosEnvironment
 
-_MANAGER = "people"
-_OWN = frozenset({"created_on", "id", "resumed_on", "updated_on", "uuid"})
+_FIELD_MANAGER = "people"
+_INSTANCE_COLUMNS = frozenset({"created_on", "id", "resumed_on", "updated_on", "uuid"})
 """SHOW columns whose values are unique to each object instance."""
 
 Rows = Mapping[Parts, Sequence[Row]]
 
 
 @dataclass(frozen=True)
-class Case:
+class CrashCase:
     """One object or binding, with names that are unique to its run.
 
     Attributes:
@@ -36,144 +36,152 @@ class Case:
         limited_role: True if the controller's role cannot see all objects.
     """
 
-    world: World
+    env: ChaosEnvironment
     lane: Lane
-    specimen: Specimen
+    template: ResourceTemplate
     number: int
-    blind: bool
+    limited_role: bool
 
     @cached_property
     def token(self) -> str:
         """Substring shared by all names of this run."""
-        return gate.token(self.number)
+        return gate.run_token(self.number)
 
     @property
     def role(self) -> str:
         """Role of the controller's session."""
-        return BLIND_ROLE if self.blind else ROLE
+        return LIMITED_ROLE if self.limited_role else ROLE
 
     @cached_property
     def parts(self) -> Parts:
-        return self.specimen.parts(self.token)
+        return self.template.parts(self.token)
 
     def name(self, resource: str) -> str:
         """Return the name of resource "a" or "b"."""
         return f"{self.token.lower()}-{resource}"
 
-    def told(self, text: str) -> str:
+    def normalize(self, text: str) -> str:
         """Replace the run's token and the lane's name with placeholders."""
-        for own, common in ((self.token, "…"), (self.token.lower(), "…"), (self.lane.name, "here")):
-            text = text.replace(own, common)
+        for specific, placeholder in ((self.token, "…"), (self.token.lower(), "…"), (self.lane.name, "here")):
+            text = text.replace(specific, placeholder)
         return text
 
     # --- User actions ---
 
-    async def apply(self, resource: str = "a", *, bare: bool = False, **changes: Any) -> None:
+    async def apply(self, resource: str = "a", *, minimal: bool = False, **changes: Any) -> None:
         """Apply the template with the given field changes, and wait until the cache has the new generation."""
-        path, name, namespace = self._place(resource)
-        provider = {"name": self.lane.provider(self.number, blind=self.blind), "namespace": PLATFORM}
+        path, name, namespace = self._locate(resource)
+        provider = {
+            "name": self.lane.provider_name(self.number, limited_role=self.limited_role),
+            "namespace": PLATFORM_NAMESPACE,
+        }
         manifest = {
             "apiVersion": path.api_version,
             "kind": path.kind,
             "metadata": {"name": name, "namespace": namespace},
-            "spec": {**self.specimen.spec(self.parts, bare=bare), "providerRef": provider, **changes},
+            "spec": {**self.template.spec(self.parts, minimal=minimal), "providerRef": provider, **changes},
         }
-        applied = await self.world.kube.apply(path, name, namespace, manifest, field_manager=_MANAGER)
-        await until(lambda: (seen := self.get(resource)) and seen.generation == applied.generation, "the live copy")
+        applied = await self.env.kube.apply(path, name, namespace, manifest, field_manager=_FIELD_MANAGER)
+        await until(lambda: (cached := self.get(resource)) and cached.generation == applied.generation, "the live copy")
 
     async def annotate(self, resource: str, name: str, value: str) -> None:
         annotations = {f"freehold.dev/{name}": value}
-        await self.world.kube.patch(*self._place(resource), {"metadata": {"annotations": annotations}})
+        await self.env.kube.patch(*self._locate(resource), {"metadata": {"annotations": annotations}})
 
     async def delete(self, resource: str = "a") -> None:
         with suppress(NotFound):
-            await self.world.kube.delete(*self._place(resource))
+            await self.env.kube.delete(*self._locate(resource))
 
-    async def send(self, statements: Iterable[str], role: str = STRANGER) -> None:
+    async def execute_sql(self, statements: Iterable[str], role: str = FOREIGN_ROLE) -> None:
         """Execute statements as another user."""
         for each in statements:
-            await account.send(self.world.endpoint, each, role)
+            await account.execute_sql(self.env.emulator, each, role)
 
-    async def discard(self) -> None:
+    async def force_delete(self) -> None:
         """Remove the finalizers of the resources and delete them."""
-        for resource in self.standing():
+        for resource in self.existing():
             with suppress(NotFound):
-                await self.world.kube.patch(*self._place(resource), {"metadata": {"finalizers": None}})
+                await self.env.kube.patch(*self._locate(resource), {"metadata": {"finalizers": None}})
             await self.delete(resource)
 
     # --- Observed state ---
 
     def get(self, resource: str = "a") -> Object | None:
         """Return the cached resource, or None."""
-        return self.world.reflectors[self.specimen.kind.name].store.get((self.lane.name, self.name(resource)))
+        return self.env.reflectors[self.template.kind.name].store.get((self.lane.name, self.name(resource)))
 
-    def standing(self) -> dict[str, Object]:
+    def existing(self) -> dict[str, Object]:
         """Return the resources that exist."""
-        return {each: found for each in ("a", "b") if (found := self.get(each))}
+        return {each: obj for each in ("a", "b") if (obj := self.get(each))}
 
-    def ready(self, resource: str = "a") -> tuple[str, str]:
+    def ready_condition(self, resource: str = "a") -> tuple[str, str]:
         """Return the reason and message of Ready for the current generation, or empty strings."""
-        found = self.get(resource)
-        for each in (found.status.get("conditions") or ()) if found else ():
-            if found and each["type"] == "Ready" and each["observedGeneration"] == found.generation:
+        obj = self.get(resource)
+        for each in (obj.status.get("conditions") or ()) if obj else ():
+            if obj and each["type"] == "Ready" and each["observedGeneration"] == obj.generation:
                 return each["reason"], each["message"]
         return "", ""
 
-    def resources(self) -> object:
+    def resource_state(self) -> object:
         """Return the normalized state of the resources."""
-        return self._comparable({name: _of_resource(each) for name, each in self.standing().items()})
+        return self._normalize_json({name: _summarize_resource(each) for name, each in self.existing().items()})
 
     async def rows(self) -> Rows:
         """Return Snowflake's rows for the object and its lookalikes."""
-        return await self.specimen.rows(self.world.endpoint, self.token)
+        return await self.template.rows(self.env.emulator, self.token)
 
     def state(self, claims: Iterable[Object], rows: Rows) -> dict[str, Any]:
         """Return the normalized resources, claims and objects by which two runs are compared."""
-        shown = {".".join(parts): sorted(map(_common, found), key=str) for parts, found in rows.items()}
+        shown = {
+            ".".join(parts): sorted(map(_without_instance_columns, object_rows), key=str)
+            for parts, object_rows in rows.items()
+        }
         return {
-            "resources": self.resources(),
-            "claims": self._comparable({each.spec["identity"]["fqn"]: _of_claim(each.spec) for each in claims}),
-            "objects": self._comparable(shown),
+            "resources": self.resource_state(),
+            "claims": self._normalize_json(
+                {each.spec["identity"]["fqn"]: _summarize_claim(each.spec) for each in claims}
+            ),
+            "objects": self._normalize_json(shown),
         }
 
-    def _place(self, resource: str) -> tuple[ResourceType, str, str]:
-        return self.specimen.kind.resource.path, self.name(resource), self.lane.name
+    def _locate(self, resource: str) -> tuple[ResourceType, str, str]:
+        return self.template.kind.resource.path, self.name(resource), self.lane.name
 
-    def _comparable(self, value: object) -> object:
-        return json.loads(self.told(json.dumps(value, default=str, sort_keys=True, ensure_ascii=False)))
+    def _normalize_json(self, value: object) -> object:
+        return json.loads(self.normalize(json.dumps(value, default=str, sort_keys=True, ensure_ascii=False)))
 
 
-def _of_resource(found: Object) -> dict[str, object]:
-    status = found.status
+def _summarize_resource(obj: Object) -> dict[str, object]:
+    status = obj.status
     tracked = status.get("trackedParameters") or {}
     return {
-        "deleting": found.deleting,
-        "finalizers": found.finalizers,
-        "observed": status.get("observedGeneration") == found.generation,
+        "deleting": obj.deleting,
+        "finalizers": obj.finalizers,
+        "observed": status.get("observedGeneration") == obj.generation,
         "conditions": [
-            {key: told[key] for key in ("type", "status", "reason", "message")}
-            for told in status.get("conditions") or ()
+            {key: condition[key] for key in ("type", "status", "reason", "message")}
+            for condition in status.get("conditions") or ()
         ],
         # A password's hash depends on the UID of its Secret, which differs between lanes.
         "applied": {**tracked, "password": bool(tracked["password"])}
         if "password" in tracked
         else [tracked, status.get("lastAppliedSpecHash")],
-        "shown": _common(status.get("showOutput") or {}),
+        "shown": _without_instance_columns(status.get("showOutput") or {}),
     }
 
 
-def _of_claim(spec: Mapping[str, Any]) -> dict[str, object]:
-    evidence, mark = spec.get("evidence") or {}, spec.get("mark") or {}
+def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
+    ownership, attempt = spec.get("evidence") or {}, spec.get("mark") or {}
     return {
         "holder": f"{spec['holder']['kind']} {spec['holder']['name']}",
-        "evidence": evidence.get("how"),
-        "holds": evidence.get("holds"),
-        "unknown": "since" in mark,
-        "outcome": mark.get("outcome"),
+        "evidence": ownership.get("how"),
+        "holds": ownership.get("holds"),
+        "unknown": "since" in attempt,
+        "outcome": attempt.get("outcome"),
         "intent": spec.get("intent"),
         "suspended": spec.get("suspended"),
     }
 
 
-def _common(row: Row) -> Row:
-    return {column: value for column, value in row.items() if column not in _OWN}
+def _without_instance_columns(row: Row) -> Row:
+    return {column: value for column, value in row.items() if column not in _INSTANCE_COLUMNS}

@@ -11,11 +11,11 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from enum import StrEnum
 
-_READING = frozenset({"DESC", "DESCRIBE", "LOGIN", "SELECT", "SHOW", "USE"})
+_READ_VERBS = frozenset({"DESC", "DESCRIBE", "LOGIN", "SELECT", "SHOW", "USE"})
 """Verbs of requests that change nothing."""
 
 
-class Timing(StrEnum):
+class CrashTiming(StrEnum):
     """Time of a crash relative to a request."""
 
     BEFORE = "before"
@@ -27,7 +27,7 @@ class Timing(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class ProxiedRequest:
     """A Snowflake statement or a write to the API server.
 
     Attributes:
@@ -40,34 +40,34 @@ class Request:
     text: str
     nth: int
     statement: bool
-    own: bool
+    run_specific: bool
 
     @property
-    def event(self) -> bool:
+    def is_event(self) -> bool:
         """True if the request records an Event. Reconciles never wait for Events or read them."""
         return not self.statement and self.text.split()[1] == "events"
 
     @property
     def writes(self) -> bool:
         """True if the request changes state that the next process observes."""
-        return self.text.split()[0] not in _READING and not self.event
+        return self.text.split()[0] not in _READ_VERBS and not self.is_event
 
     def __str__(self) -> str:
         return f"{self.text} #{self.nth}"
 
 
 @dataclass(frozen=True, slots=True)
-class Death:
+class CrashPoint:
     """The request at which the process crashes, and the timing of the crash."""
 
-    request: Request
-    timing: Timing
+    request: ProxiedRequest
+    timing: CrashTiming
 
     def __str__(self) -> str:
         return f"{self.timing} {self.request}"
 
 
-class Course:
+class RequestLog:
     """The proxy's record of one run.
 
     Attributes:
@@ -77,38 +77,38 @@ class Course:
         in_flight: Sends the delayed statement, if there is one.
     """
 
-    def __init__(self, told: Callable[[str], str], death: Death | None) -> None:
+    def __init__(self, normalize: Callable[[str], str], crash: CrashPoint | None) -> None:
         """Create an empty log. `normalize` removes run-specific parts from a request's text."""
-        self.death = death
-        self.passed: list[Request] = []
-        self.cut = False
-        self.late: Callable[[], Awaitable[object]] | None = None
-        self._told = told
+        self.crash = crash
+        self.requests: list[ProxiedRequest] = []
+        self.crashed = False
+        self.in_flight: Callable[[], Awaitable[object]] | None = None
+        self._normalize = normalize
         self._counts: Counter[str] = Counter()
 
-    def note(self, text: str, *, statement: bool, own: bool) -> Request:
+    def record(self, text: str, *, statement: bool, run_specific: bool) -> ProxiedRequest:
         """Append a request to the log and return it."""
-        text = self._told(text)
+        text = self._normalize(text)
         self._counts[text] += 1
-        self.passed.append(Request(text, self._counts[text], statement, own))
-        return self.passed[-1]
+        self.requests.append(ProxiedRequest(text, self._counts[text], statement, run_specific))
+        return self.requests[-1]
 
-    def strike(self, request: Request) -> None:
+    def discard(self, request: ProxiedRequest) -> None:
         """Remove a write that failed with a conflict, because other runs may not repeat that race."""
         self._counts[request.text] -= 1
-        self.passed.remove(request)
+        self.requests.remove(request)
 
-    def fate(self, request: Request) -> Timing | None:
+    def crash_timing(self, request: ProxiedRequest) -> CrashTiming | None:
         """Return the timing of the crash relative to this request, or None if the process survives it."""
-        if self.cut:
-            return Timing.BEFORE
-        if self.death is None or request != self.death.request:
+        if self.crashed:
+            return CrashTiming.BEFORE
+        if self.crash is None or request != self.crash.request:
             return None
-        self.cut = True
-        return self.death.timing
+        self.crashed = True
+        return self.crash.timing
 
-    async def deliver(self) -> None:
+    async def deliver_in_flight(self) -> None:
         """Send the delayed statement, if there is one."""
-        late, self.late = self.late, None
-        if late is not None:
-            await late()
+        send, self.in_flight = self.in_flight, None
+        if send is not None:
+            await send()

@@ -12,11 +12,11 @@ from freehold.kinds.kind import Domain
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES
 from freehold_devstack.ports import free_ports
-from tests.chaos.gate import Gate
-from tests.chaos.process import Process
-from tests.chaos.waiting import SECONDS, eventually
+from tests.chaos.gate import CrashProxy
+from tests.chaos.process import ForkedController
+from tests.chaos.waiting import TIMEOUT_SECONDS, eventually
 
-PROVIDERS = 3
+PROVIDERS_PER_ROLE = 3
 """ProviderConfigs per lane and role. Several are needed because a controller limits the workers per ProviderConfig."""
 
 _STATEMENT_SECONDS = 1
@@ -38,11 +38,11 @@ class Lane:
     def __init__(
         self,
         name: str,
-        gate: Gate,
+        proxy: CrashProxy,
         kube: KubeClient,
         log: Path,
         kubeconfigs: Mapping[str, Path],
-        gate_port: int,
+        proxy_port: int,
     ) -> None:
         """Create a lane without starting a controller.
 
@@ -51,34 +51,34 @@ class Lane:
             proxy_port: The proxy's port for Snowflake.
         """
         self.name = name
-        self.gate = gate
+        self.proxy = proxy
         self.kube = kube
         self.log = log
-        self.gate_port = gate_port
+        self.proxy_port = proxy_port
         self._kubeconfigs = kubeconfigs
         (self._health_port,) = free_ports(1)
         self._domain: Domain | None = None
-        self._process: Process | None = None
+        self._process: ForkedController | None = None
 
-    def provider(self, number: int, *, blind: bool) -> str:
+    def provider_name(self, number: int, *, limited_role: bool) -> str:
         """Return the name of the ProviderConfig for a run number."""
-        return f"{self.name}-{'blind' if blind else 'seeing'}-{number % PROVIDERS}"
+        return f"{self.name}-{'blind' if limited_role else 'seeing'}-{number % PROVIDERS_PER_ROLE}"
 
     async def start(self, domain: Domain) -> None:
         """Start the controller of a domain, unless it is already running."""
         if domain is self._domain:
             return
-        await self.bury()
+        await self.kill_and_expire_leases()
         options = (
             f"--namespace={self.name}",
             f"--watch-namespaces={self.name}",
             f"--health-port={self._health_port}",
-            f"--allowed-hosts=127.0.0.1:{self.gate_port}",
+            f"--allowed-hosts=127.0.0.1:{self.proxy_port}",
             f"--statement-timeout={_STATEMENT_SECONDS}",
             f"--lease-duration={_LEASE_SECONDS}",
             "--log-format=text",
         )
-        self._process = Process(domain.value, options, self._kubeconfigs[domain.value], self.log)
+        self._process = ForkedController(domain.value, options, self._kubeconfigs[domain.value], self.log)
         self._domain = domain
 
     def kill(self) -> None:
@@ -87,7 +87,7 @@ class Lane:
             self._process.kill()
         self._process = self._domain = None
 
-    async def bury(self) -> None:
+    async def kill_and_expire_leases(self) -> None:
         """Kill the controller and release its Leases as if they had expired."""
         self.kill()
         async for page in self.kube.list(LEASES, self.name):
@@ -95,28 +95,28 @@ class Lane:
                 if lease.spec.get("holderIdentity"):
                     await self.kube.patch(LEASES, lease.name, self.name, {"spec": {"holderIdentity": ""}})
 
-    def last_lines(self, about: str = "") -> list[str]:
+    def last_lines(self, containing: str = "") -> list[str]:
         """Return the last log lines that contain a string."""
-        return [line for line in self.log.read_text().splitlines() if about in line][-_LAST_LINES:]
+        return [line for line in self.log.read_text().splitlines() if containing in line][-_LAST_LINES:]
 
-    async def rest(self) -> None:
+    async def wait_until_idle(self) -> None:
         """Wait until the controller has reconciled every resource and is idle. At least one resource must exist.
 
         Raises:
             WaitTimeout: The controller did not become idle.
         """
-        await eventually(self._rests, SECONDS, "the process to have nothing more to do")
+        await eventually(self._is_idle, TIMEOUT_SECONDS, "the process to have nothing more to do")
 
-    async def _rests(self) -> bool:
-        if not self.gate.quiet:
+    async def _is_idle(self) -> bool:
+        if not self.proxy.is_idle:
             return False
         try:
-            async with aiohttp.request("GET", f"http://127.0.0.1:{self._health_port}/metrics") as answer:
-                metrics = await answer.text()
+            async with aiohttp.request("GET", f"http://127.0.0.1:{self._health_port}/metrics") as response:
+                metrics = await response.text()
         except aiohttp.ClientError:
             return False
-        waiting, begun, ended = (
+        waiting, started, ended = (
             sum(map(float, re.findall(rf"^freehold_{name}{{.*}} (.+)", metrics, re.MULTILINE)))
             for name in ("queue_ready", "queue_wait_seconds_count", "reconciles_total")
         )
-        return not waiting and 0 < begun == ended and self.gate.quiet
+        return not waiting and 0 < started == ended and self.proxy.is_idle

@@ -7,13 +7,13 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from tests.chaos import samples
-from tests.chaos.case import Case
-from tests.chaos.specimens import SPECIMENS, Specimen
+from tests.chaos.case import CrashCase
+from tests.chaos.specimens import TEMPLATES, ResourceTemplate
 from tests.chaos.waiting import until
 
 
 @dataclass(frozen=True)
-class Operation:
+class CrashOperation:
     """A user operation on a resource.
 
     Attributes:
@@ -26,78 +26,88 @@ class Operation:
     """
 
     name: str
-    act: Callable[[Case], Awaitable[None]]
-    done: Callable[[Case], bool]
-    prepare: Callable[[Case], Awaitable[None]] | None = None
-    fresh: bool = False
+    act: Callable[[CrashCase], Awaitable[None]]
+    done: Callable[[CrashCase], bool]
+    prepare: Callable[[CrashCase], Awaitable[None]] | None = None
+    cold_start: bool = False
     adopts: bool = False
-    fits: Callable[[Specimen], object] = lambda _specimen: True
+    applies_to: Callable[[ResourceTemplate], object] = lambda _template: True
 
 
-def _exists(case: Case) -> bool:
-    return _says(case, "a", "Available")
+def _is_available(case: CrashCase) -> bool:
+    return _has_reason(case, "a", "Available")
 
 
-def _says(case: Case, resource: str, reason: str) -> bool:
-    return case.ready(resource)[0] == reason
+def _has_reason(case: CrashCase, resource: str, reason: str) -> bool:
+    return case.ready_condition(resource)[0] == reason
 
 
-def _gone(case: Case) -> bool:
+def _is_deleted(case: CrashCase) -> bool:
     return case.get() is None
 
 
-async def _made(case: Case, *, bare: bool = False) -> None:
-    await case.apply(bare=bare)
-    await until(lambda: _exists(case), "the object to be made")
+async def _create(case: CrashCase, *, minimal: bool = False) -> None:
+    await case.apply(minimal=minimal)
+    await until(lambda: _is_available(case), "the object to be made")
 
 
-async def _foreign(case: Case) -> None:
+async def _create_unmanaged(case: CrashCase) -> None:
     # An object can be adopted if it was created with the same role, for example by another tool.
-    await case.send(case.specimen.make(case.parts), case.role)
+    await case.execute_sql(case.template.create_statements(case.parts), case.role)
 
 
-async def _adopt(case: Case) -> None:
-    await case.apply(managementPolicies={"adoptionPolicy": "adopt"}, **(case.specimen.change() or {}))
+async def _adopt(case: CrashCase) -> None:
+    await case.apply(managementPolicies={"adoptionPolicy": "adopt"}, **(case.template.change() or {}))
 
 
-async def _change(case: Case) -> None:
-    await case.apply(**(case.specimen.change() or {}))
+async def _update(case: CrashCase) -> None:
+    await case.apply(**(case.template.change() or {}))
 
 
-async def _refused(case: Case) -> None:
-    await _made(case, bare=True)
-    await case.apply(bare=True, **(samples.recreating_change(case.specimen.kind) or {}))
-    await until(lambda: _says(case, "a", "ImmutableField"), "the change to be refused")
+async def _change_immutable_field(case: CrashCase) -> None:
+    await _create(case, minimal=True)
+    await case.apply(minimal=True, **(samples.recreating_change(case.template.kind) or {}))
+    await until(lambda: _has_reason(case, "a", "ImmutableField"), "the change to be refused")
 
 
-async def _order(case: Case) -> None:
-    (order,) = re.findall(r"freehold.dev/force-new: (\w+)", case.ready()[1])
-    await case.annotate("a", "force-new", order)
+async def _confirm_force_new(case: CrashCase) -> None:
+    (spec_hash,) = re.findall(r"freehold.dev/force-new: (\w+)", case.ready_condition()[1])
+    await case.annotate("a", "force-new", spec_hash)
 
 
-async def _with_heir(case: Case) -> None:
-    await _made(case)
+async def _prepare_transfer(case: CrashCase) -> None:
+    await _create(case)
     await case.annotate("a", "hand-over-to", f"{case.lane.name}/{case.name('b')}")
     await case.apply("b")
-    await until(lambda: _says(case, "b", "AwaitingHandOver"), "the heir to wait")
+    await until(lambda: _has_reason(case, "b", "AwaitingHandOver"), "the heir to wait")
 
 
-def _inherited(case: Case) -> bool:
-    return _gone(case) and _says(case, "b", "Available")
+def _is_transferred(case: CrashCase) -> bool:
+    return _is_deleted(case) and _has_reason(case, "b", "Available")
 
 
-async def _doomed(case: Case) -> None:
-    await _made(case)
+async def _create_with_force_destroy(case: CrashCase) -> None:
+    await _create(case)
     await case.annotate("a", "force-destroy", "true")
 
 
 OPERATIONS = (
-    Operation("log-in", Case.apply, _exists, fresh=True, fits=lambda each: each is SPECIMENS[0]),
-    Operation("create", Case.apply, _exists),
-    Operation("adopt", _adopt, _exists, _foreign, adopts=True),
-    Operation("update", _change, _exists, _made, fits=lambda each: each.change()),
-    Operation("force-new", _order, _exists, _refused, fits=lambda each: samples.recreating_change(each.kind)),
-    Operation("hand-over", Case.delete, _inherited, _with_heir),
-    Operation("delete", Case.delete, _gone, _made),
-    Operation("destroy", Case.delete, _gone, _doomed, fits=lambda each: each.kind.content),
+    CrashOperation(
+        "log-in", CrashCase.apply, _is_available, cold_start=True, applies_to=lambda each: each is TEMPLATES[0]
+    ),
+    CrashOperation("create", CrashCase.apply, _is_available),
+    CrashOperation("adopt", _adopt, _is_available, _create_unmanaged, adopts=True),
+    CrashOperation("update", _update, _is_available, _create, applies_to=lambda each: each.change()),
+    CrashOperation(
+        "force-new",
+        _confirm_force_new,
+        _is_available,
+        _change_immutable_field,
+        applies_to=lambda each: samples.recreating_change(each.kind),
+    ),
+    CrashOperation("hand-over", CrashCase.delete, _is_transferred, _prepare_transfer),
+    CrashOperation("delete", CrashCase.delete, _is_deleted, _create),
+    CrashOperation(
+        "destroy", CrashCase.delete, _is_deleted, _create_with_force_destroy, applies_to=lambda each: each.kind.content
+    ),
 )

@@ -20,7 +20,7 @@ from unittest.mock import patch
 
 _PR_SET_PDEATHSIG = 1
 
-_TIME_LIMITS = {
+_TIMING_OVERRIDES = {
     "freehold.snowflake.driver.TIMEOUT_GRACE_SECONDS": 600,
     "freehold_controllers.reconciler.attempts.MAX_TRANSIT_TIME": timedelta(0),
     "freehold_controllers.runtime.queue.INITIAL_SYNC_KEYS_PER_SECOND": math.inf,
@@ -32,8 +32,8 @@ first reconcile, however early that is. The initial reconciles are not spread ov
 they are complete.
 """
 
-_FORKS = multiprocessing.get_context("forkserver")
-_FORKS.set_forkserver_preload(
+_FORK_CONTEXT = multiprocessing.get_context("forkserver")
+_FORK_CONTEXT.set_forkserver_preload(
     [
         "cryptography.hazmat.primitives.serialization",
         "freehold.claim_store",
@@ -48,7 +48,7 @@ _FORKS.set_forkserver_preload(
 )
 
 
-class Process:
+class ForkedController:
     """The controller process of one domain, run as from the command line."""
 
     def __init__(self, domain: str, options: Sequence[str], kubeconfig: Path, log: Path) -> None:
@@ -59,7 +59,9 @@ class Process:
             options: Command-line options.
             log: File to which the output is appended.
         """
-        self._process = _FORKS.Process(target=_run, args=(domain, options, str(kubeconfig), str(log)), daemon=True)
+        self._process = _FORK_CONTEXT.Process(
+            target=_run, args=(domain, options, str(kubeconfig), str(log)), daemon=True
+        )
         self._process.start()
 
     @property
@@ -80,7 +82,7 @@ def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None
         os.dup2(output, stream.fileno())
     os.environ.update(KUBECONFIG=kubeconfig, SNOWFLAKE_DISABLE_PLATFORM_DETECTION="true")
     sys.argv = [f"freehold-{domain}", *options]
-    for name, value in _TIME_LIMITS.items():
+    for name, value in _TIMING_OVERRIDES.items():
         patch(name, value).start()
     # The tasks of all runs share one schema but no task graph. A task that the proxy blocks must not block the others.
     patch("freehold_controllers.reconciler.standstill.graph_lock", lambda *_: nullcontext()).start()

@@ -12,94 +12,96 @@ from freehold.claims import CLAIM
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold_devstack.snowflake.control_client import ControlApiError
-from tests.chaos.gate import COMMON
-from tests.chaos.lane import PROVIDERS, Lane
-from tests.chaos.run import Run
-from tests.chaos.waiting import TimedOut, until
-from tests.chaos.world import World
+from tests.chaos.gate import SHARED_TOKEN
+from tests.chaos.lane import PROVIDERS_PER_ROLE, Lane
+from tests.chaos.run import CrashRun
+from tests.chaos.waiting import WaitTimeout, until
+from tests.chaos.world import ChaosEnvironment
 
-SIZE = 20 * PROVIDERS
+MAX_ROUND_SIZE = 20 * PROVIDERS_PER_ROLE
 """Maximum runs per round. Each crashed run blocks a worker, or two in a transfer, and the other runs still need one."""
 
 
 class Round:
     """Runs of one domain, either all baseline runs or all crash runs. A cold-start run has its own round."""
 
-    def __init__(self, world: World, lane: Lane, runs: Sequence[Run]) -> None:
-        self._world = world
+    def __init__(self, env: ChaosEnvironment, lane: Lane, runs: Sequence[CrashRun]) -> None:
+        self._env = env
         self._lane = lane
         self._runs = runs
-        self._domain = runs[0].story.specimen.kind.domain
+        self._domain = runs[0].scenario.template.kind.domain
 
-    async def play(self) -> None:
+    async def execute(self) -> None:
         """Execute all runs, verify them and clean up."""
-        since = self._world.endpoint.sequence
+        since = self._env.emulator.sequence
         try:
-            await self._until_the_death()
-            if self._runs[0].course.death:
-                await self._after_the_death()
-            await self._rest()
-        except TimedOut as late:
+            await self._run_until_crash()
+            if self._runs[0].log.crash:
+                await self._recover()
+            await self._wait_until_idle()
+        except WaitTimeout as error:
             for run in self._runs:
-                run.violations += [str(late), *self._lane.last_lines()]
+                run.violations += [str(error), *self._lane.last_lines()]
         if any(run.violations for run in self._runs):
             # The controller may still be working on the objects that are about to be removed.
-            await self._lane.bury()
-        self._lane.gate.courses, self._lane.gate.armed = {}, False
-        await self._judge(since)
+            await self._lane.kill_and_expire_leases()
+        self._lane.proxy.logs, self._lane.proxy.armed = {}, False
+        await self._verify(since)
 
-    async def _until_the_death(self) -> None:
-        lane, fresh = self._lane, self._runs[0].story.operation.fresh
-        await (lane.bury() if fresh else lane.start(self._domain))
-        await self._each(Run.prepare)
-        await self._rest()
-        courses = {run.case.token: run.course for run in self._runs}
-        lane.gate.courses = {**courses, COMMON: self._runs[0].course} if fresh else courses
-        lane.gate.armed = True
-        await self._each(Run.act)
+    async def _run_until_crash(self) -> None:
+        lane, cold_start = self._lane, self._runs[0].scenario.operation.cold_start
+        await (lane.kill_and_expire_leases() if cold_start else lane.start(self._domain))
+        await self._step_all(CrashRun.prepare)
+        await self._wait_until_idle()
+        logs = {run.case.token: run.log for run in self._runs}
+        lane.proxy.logs = {**logs, SHARED_TOKEN: self._runs[0].log} if cold_start else logs
+        lane.proxy.armed = True
+        await self._step_all(CrashRun.act)
         await lane.start(self._domain)
-        await self._each(Run.halt)
-        await until(lambda: lane.gate.quiet, "the last requests to be answered")
+        await self._step_all(CrashRun.wait_for_crash)
+        await until(lambda: lane.proxy.is_idle, "the last requests to be answered")
 
-    async def _after_the_death(self) -> None:
-        await self._lane.bury()
-        await self._each(Run.interfere)
+    async def _recover(self) -> None:
+        await self._lane.kill_and_expire_leases()
+        await self._step_all(CrashRun.interfere)
         await self._lane.start(self._domain)
-        self._lane.gate.armed = False
+        self._lane.proxy.armed = False
         # The killed process may have written the status, so the new process must reconcile it too.
-        await self._rest()
-        await self._each(Run.end)
+        await self._wait_until_idle()
+        await self._step_all(CrashRun.wait_for_recovery)
 
-    async def _rest(self) -> None:
-        if any(run.case.standing() for run in self._runs):
-            await self._lane.rest()
+    async def _wait_until_idle(self) -> None:
+        if any(run.case.existing() for run in self._runs):
+            await self._lane.wait_until_idle()
 
-    async def _each(self, step: Callable[[Run], Awaitable[None]]) -> None:
+    async def _step_all(self, step: Callable[[CrashRun], Awaitable[None]]) -> None:
         """Execute a step concurrently in all runs that have not failed."""
-        await asyncio.gather(*(_attempt(run, step(run)) for run in self._runs if not run.violations))
+        await asyncio.gather(*(_record_errors(run, step(run)) for run in self._runs if not run.violations))
 
-    async def _judge(self, since: int) -> None:
-        claims = await self._world.kube.list_all(CLAIM.path)
-        entries = await asyncio.to_thread(self._world.endpoint.since, since)
+    async def _verify(self, since: int) -> None:
+        claims = await self._env.kube.list_all(CLAIM.path)
+        entries = await asyncio.to_thread(self._env.emulator.since, since)
         sent = [each for each in entries if each.kind == "statement" and not each.is_read_only]
 
-        async def close(run: Run) -> None:
+        async def finish(run: CrashRun) -> None:
             token = run.case.token.lower()
-            held = [each for each in claims if token in each.spec["holder"]["name"]]
-            await run.judge(held, [each for each in sent if token in each.query_tag])
-            await self._clear(run, held)
+            run_claims = [each for each in claims if token in each.spec["holder"]["name"]]
+            await run.verify(run_claims, [each for each in sent if token in each.query_tag])
+            await self._clean_up(run, run_claims)
 
-        await asyncio.gather(*(_attempt(run, close(run)) for run in self._runs))
+        await asyncio.gather(*(_record_errors(run, finish(run)) for run in self._runs))
 
-    async def _clear(self, run: Run, claims: Sequence[Object]) -> None:
-        await run.case.discard()
-        for claim in claims:
-            await self._world.kube.delete(CLAIM.path, claim.name)
-        await run.case.send(map(run.story.specimen.remove, run.rows))
+    async def _clean_up(self, run: CrashRun, run_claims: Sequence[Object]) -> None:
+        await run.case.force_delete()
+        for claim in run_claims:
+            await self._env.kube.delete(CLAIM.path, claim.name)
+        await run.case.execute_sql(map(run.scenario.template.drop_statement, run.rows))
 
 
-async def _attempt(run: Run, step: Awaitable[None]) -> None:
+async def _record_errors(run: CrashRun, step: Awaitable[None]) -> None:
     try:
         await step
-    except (TimedOut, ApiError, ControlApiError) as error:
-        run.violations.append(f"{error!r}; its resources say {[run.case.ready(each) for each in run.case.standing()]}")
+    except (WaitTimeout, ApiError, ControlApiError) as error:
+        run.violations.append(
+            f"{error!r}; its resources say {[run.case.ready_condition(each) for each in run.case.existing()]}"
+        )

@@ -11,20 +11,20 @@ from typing import Any
 
 from freehold.kube.objects import Object
 from freehold_devstack.snowflake.journal import OK, JournalEntry
-from tests.chaos.account import STRANGERS
-from tests.chaos.case import Case, Rows
-from tests.chaos.course import Course, Death
-from tests.chaos.story import Recording, Story, Variant
+from tests.chaos.account import FOREIGN_OBJECT_REASONS
+from tests.chaos.case import CrashCase, Rows
+from tests.chaos.course import CrashPoint, RequestLog
+from tests.chaos.story import CrashScenario, Recording, ScenarioVariant
 from tests.chaos.waiting import until
 
-_ONCE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
+_NOT_REPEATABLE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
 """Statements that a crash must not cause to succeed more often."""
 
-_DONE_ALREADY = frozenset({("CREATE", "002002"), ("ALTER", "003002")})
+_RETRY_ERRORS = frozenset({("CREATE", "002002"), ("ALTER", "003002")})
 """Expected errors of a repeated statement: the object already exists, or the password was already used."""
 
 
-class Run:
+class CrashRun:
     """One execution of a scenario.
 
     Attributes:
@@ -32,57 +32,64 @@ class Run:
         rows: The latest rows from Snowflake.
     """
 
-    def __init__(self, story: Story, case: Case, death: Death | None, recording: Recording | None) -> None:
+    def __init__(
+        self, scenario: CrashScenario, case: CrashCase, crash: CrashPoint | None, baseline: Recording | None
+    ) -> None:
         """Create a run. `crash` and `baseline` are None for a baseline run."""
-        self.story = story
+        self.scenario = scenario
         self.case = case
-        self.course = Course(case.told, death)
+        self.log = RequestLog(case.normalize, crash)
         self.violations: list[str] = []
-        self.found: Recording | None = None
+        self.result: Recording | None = None
         self.rows: Rows = {}
-        self._recording = recording
-        self._theirs: Rows = {}
+        self._baseline = baseline
+        self._foreign_rows: Rows = {}
 
     async def prepare(self) -> None:
         """Create the foreign lookalikes and the initial state of the operation."""
-        case, specimen = self.case, self.story.specimen
-        await case.send(specimen.ground(case.parts), case.role)
-        for parts in specimen.lookalikes(case.parts):
-            await case.send((*specimen.ground(parts), *specimen.make(parts)))
-        self._theirs = {parts: rows for parts, rows in (await case.rows()).items() if parts != case.parts}
-        if self.story.operation.prepare:
-            await self.story.operation.prepare(case)
+        case, template = self.case, self.scenario.template
+        await case.execute_sql(template.setup_statements(case.parts), case.role)
+        for parts in template.lookalikes(case.parts):
+            await case.execute_sql((*template.setup_statements(parts), *template.create_statements(parts)))
+        self._foreign_rows = {parts: rows for parts, rows in (await case.rows()).items() if parts != case.parts}
+        if self.scenario.operation.prepare:
+            await self.scenario.operation.prepare(case)
 
     async def act(self) -> None:
-        await self.story.operation.act(self.case)
+        await self.scenario.operation.act(self.case)
 
-    async def halt(self) -> None:
+    async def wait_for_crash(self) -> None:
         """Wait until the process reaches the crash point or completes the operation."""
-        await until(lambda: self.course.cut or self.story.operation.done(self.case), "the operation to be done")
+        await until(lambda: self.log.crashed or self.scenario.operation.done(self.case), "the operation to be done")
 
     async def interfere(self) -> None:
         """Make the variant's external changes while no controller is running."""
         case = self.case
-        if self.story.variant is Variant.TAKEN:
-            await case.send(case.specimen.replace(case.parts))
-            self._theirs = {**self._theirs, case.parts: (await case.rows())[case.parts]}
+        if self.scenario.variant is ScenarioVariant.REPLACED:
+            await case.execute_sql(case.template.replace_statements(case.parts))
+            self._foreign_rows = {**self._foreign_rows, case.parts: (await case.rows())[case.parts]}
 
-    async def end(self) -> None:
+    async def wait_for_recovery(self) -> None:
         """Wait for the new process to reach the expected state, and take any manual step that it requires."""
         case = self.case
-        await self.course.deliver()
-        if self.story.variant is Variant.TAKEN:
-            await until(lambda: {case.ready(each)[0] for each in case.standing()} <= STRANGERS, "word of the stranger")
+        await self.log.deliver_in_flight()
+        if self.scenario.variant is ScenarioVariant.REPLACED:
+            await until(
+                lambda: {case.ready_condition(each)[0] for each in case.existing()} <= FOREIGN_OBJECT_REASONS,
+                "word of the stranger",
+            )
         else:
-            await until(lambda: self._invisible() or self._as_recorded(), "the end of an undisturbed run")
-            if not self._invisible():
+            await until(
+                lambda: self._is_absence_unproved() or self._matches_baseline(), "the end of an undisturbed run"
+            )
+            if not self._is_absence_unproved():
                 return
             await case.annotate("a", "abandon-on-delete", "true")
-        for each in case.standing():
+        for each in case.existing():
             await case.delete(each)
-        await until(lambda: not case.standing(), "the resources to go")
+        await until(lambda: not case.existing(), "the resources to go")
 
-    async def judge(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
+    async def verify(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
         """Record the final state and collect violations.
 
         Args:
@@ -91,62 +98,67 @@ class Run:
         """
         case = self.case
         self.rows = await case.rows()
-        outcomes = Counter((case.told(each.text), each.outcome) for each in sent)
-        self.found = Recording(tuple(self.course.passed), case.state(claims, self.rows), outcomes)
-        self.violations += self._strays(sent)
-        if self._recording is not None:
-            self.violations += self._departures(self.found, self._recording)
+        outcomes = Counter((case.normalize(each.text), each.outcome) for each in sent)
+        self.result = Recording(tuple(self.log.requests), case.state(claims, self.rows), outcomes)
+        self.violations += self._foreign_changes(sent)
+        if self._baseline is not None:
+            self.violations += self._baseline_differences(self.result, self._baseline)
         elif not self.violations:
-            self.violations += _left_over(self.found.state)
+            self.violations += _leftover_claims(self.result.state)
 
-    def _as_recorded(self) -> bool:
-        return self._recording is not None and self.case.resources() == self._recording.state["resources"]
+    def _matches_baseline(self) -> bool:
+        return self._baseline is not None and self.case.resource_state() == self._baseline.state["resources"]
 
-    def _invisible(self) -> bool:
+    def _is_absence_unproved(self) -> bool:
         """Return True if a terminating resource reports that its object's absence cannot be proved.
 
         `verify` checks that the object was dropped.
         """
-        found = self.case.get()
-        return self.case.blind and found is not None and found.deleting and self.case.ready()[0] == "NotVisible"
+        obj = self.case.get()
+        return (
+            self.case.limited_role
+            and obj is not None
+            and obj.deleting
+            and self.case.ready_condition()[0] == "NotVisible"
+        )
 
-    def _strays(self, sent: Sequence[JournalEntry]) -> Iterator[str]:
+    def _foreign_changes(self, sent: Sequence[JournalEntry]) -> Iterator[str]:
         """Yield a violation for each change to another object."""
-        for parts, rows in self._theirs.items():
+        for parts, rows in self._foreign_rows.items():
             if self.rows.get(parts) != rows:
                 yield f"a stranger's was touched: {'.'.join(parts)}"
-        ours = " " + ".".join(f'"{part}"' for part in self.case.parts)
-        yield from (f"not about our object: {each}" for each in sent if ours not in each.text)
+        quoted_name = " " + ".".join(f'"{part}"' for part in self.case.parts)
+        yield from (f"not about our object: {each}" for each in sent if quoted_name not in each.text)
 
-    def _departures(self, found: Recording, recording: Recording) -> Iterator[str]:
+    def _baseline_differences(self, actual: Recording, baseline: Recording) -> Iterator[str]:
         """Yield a violation for each difference from the baseline run."""
-        death = self.course.death
+        crash = self.log.crash
         # The number of status writes by a waiting transfer target depends on timing.
-        if death and death.request.writes and not self.course.cut and not death.request.text.endswith("-b/status"):
-            yield f"an undisturbed run has the request {death.request}, and this one doesn't"
-        if self.story.variant is Variant.TAKEN:
-            yield from _left_over(found.state)
+        if crash and crash.request.writes and not self.log.crashed and not crash.request.text.endswith("-b/status"):
+            yield f"an undisturbed run has the request {crash.request}, and this one doesn't"
+        if self.scenario.variant is ScenarioVariant.REPLACED:
+            yield from _leftover_claims(actual.state)
             return
-        if found.state != recording.state:
-            yield f"it doesn't end as an undisturbed run\n{_unlike(found.state, recording.state)}"
-        for text, outcome in found.outcomes | recording.outcomes:
-            times, recorded = found.outcomes[text, outcome], recording.outcomes[text, outcome]
+        if actual.state != baseline.state:
+            yield f"it doesn't end as an undisturbed run\n{_format_diff(actual.state, baseline.state)}"
+        for text, outcome in actual.outcomes | baseline.outcomes:
+            times, recorded = actual.outcomes[text, outcome], baseline.outcomes[text, outcome]
             if outcome != OK:
-                wrong = not recorded and (text.split()[0], outcome) not in _DONE_ALREADY
+                wrong = not recorded and (text.split()[0], outcome) not in _RETRY_ERRORS
             else:
                 # Some effects of a statement are not visible in SHOW.
-                wrong = times != recorded if _ONCE.match(text) else not times
+                wrong = times != recorded if _NOT_REPEATABLE.match(text) else not times
             if wrong:
                 yield f"{text} [{outcome}]: {times} times, and {recorded} times in an undisturbed run"
 
 
-def _left_over(state: Mapping[str, Any]) -> Iterator[str]:
+def _leftover_claims(state: Mapping[str, Any]) -> Iterator[str]:
     """Yield a violation for each claim that has no resource or has an operation in flight."""
     for fqn, claim in state["claims"].items():
         if not state["resources"] or claim["unknown"] or claim["intent"] or claim["suspended"]:
             yield f"left over: the claim to {fqn}, {claim}"
 
 
-def _unlike(found: Mapping[str, Any], expected: Mapping[str, Any]) -> str:
-    before, after = (json.dumps(each, indent=1, ensure_ascii=False).splitlines() for each in (expected, found))
+def _format_diff(actual: Mapping[str, Any], expected: Mapping[str, Any]) -> str:
+    before, after = (json.dumps(each, indent=1, ensure_ascii=False).splitlines() for each in (expected, actual))
     return "\n".join(difflib.unified_diff(before, after, "undisturbed", "found", n=1, lineterm=""))

@@ -22,53 +22,53 @@ from freehold.kinds.values import Boolean
 
 SAMPLES = Path(__file__).parents[2] / "docs/samples"
 
-PLATFORM = "platform"
+PLATFORM_NAMESPACE = "platform"
 """Namespace of the ProviderConfigs and of the referenced samples."""
 
-OTHERS = "OTHERS"
+FOREIGN_DATABASE = "OTHERS"
 """Name of a foreign database and of the schema in it."""
 
 
 @cache
-def sample(kind: str) -> Mapping[str, Any]:
+def load_sample(kind: str) -> Mapping[str, Any]:
     """Return the sample manifest of a kind."""
-    found: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
-    return found
+    manifest: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
+    return manifest
 
 
-def killed_kinds() -> tuple[Kind, ...]:
+def crash_tested_kinds() -> tuple[Kind, ...]:
     """Return the object kinds that the crash test covers.
 
     These are the most common kinds, plus enough others to cover every trait that affects a reconcile. The remaining
     kinds use the same code paths.
     """
     # An object that only a system role can create is indistinguishable from a foreign one, which uses that role.
-    left = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
-    taken = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
-    missing = {trait for kind in left for trait in _traits(kind)}.difference(*map(_traits, taken))
+    candidates = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
+    selected = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
+    missing = {trait for kind in candidates for trait in _traits(kind)}.difference(*map(_traits, selected))
     while missing:
-        best = max(left, key=lambda kind: len(missing & _traits(kind)))
-        taken.append(best)
+        best = max(candidates, key=lambda kind: len(missing & _traits(kind)))
+        selected.append(best)
         missing -= _traits(best)
-    return tuple(sorted(taken, key=lambda kind: kind.name))
+    return tuple(sorted(selected, key=lambda kind: kind.name))
 
 
-def referred_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
+def referenced_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
     """Return the kinds that the samples of `kinds` reference directly or indirectly, including parents."""
-    found: dict[str, Kind] = {}
-    asking = list(kinds)
-    while asking:
-        kind = asking.pop()
-        for each in find_references(kind.spec.model_validate(sample(kind.name)["spec"]), ""):
-            if each.kind not in found:
-                found[each.kind] = KINDS[each.kind]
-                asking.append(KINDS[each.kind])
-    return tuple(found.values())
+    referenced: dict[str, Kind] = {}
+    pending = list(kinds)
+    while pending:
+        kind = pending.pop()
+        for each in find_references(kind.spec.model_validate(load_sample(kind.name)["spec"]), ""):
+            if each.kind not in referenced:
+                referenced[each.kind] = KINDS[each.kind]
+                pending.append(KINDS[each.kind])
+    return tuple(referenced.values())
 
 
-def made(kind: Kind) -> str:
+def grant_target(kind: Kind) -> str:
     """Return the sample's object as written in GRANT, for example `SCHEMA "SALES"."RAW"`."""
-    return f"{kind.object_type} {target(kind, _parts(kind)).name}"
+    return f"{kind.object_type} {sample_target(kind, _parts(kind)).name}"
 
 
 def _traits(kind: Kind) -> set[tuple[str, object]]:
@@ -81,7 +81,7 @@ def _traits(kind: Kind) -> set[tuple[str, object]]:
     }
 
 
-def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
+def sample_spec(kind: Kind, name: str, *, minimal: bool) -> dict[str, Any]:
     """Return the sample's spec with another name. Its references point at the samples of other kinds.
 
     Args:
@@ -89,70 +89,74 @@ def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
         minimal: Omit optional fields.
     """
     fields = {each.name: each for each in kind.fields}
-    taken = {
-        key: {**value, "namespace": PLATFORM} if fields[key].property.reference else value
-        for key, value in sample(kind.name)["spec"].items()
-        if not bare or _is_needed(kind, fields[key])
+    selected = {
+        key: {**value, "namespace": PLATFORM_NAMESPACE} if fields[key].property.reference else value
+        for key, value in load_sample(kind.name)["spec"].items()
+        if not minimal or _is_required(kind, fields[key])
     }
-    return {**taken, "name": name}
+    return {**selected, "name": name}
 
 
-def _is_needed(kind: Kind, field: SpecField) -> bool:
+def _is_required(kind: Kind, field: SpecField) -> bool:
     # Argument types are part of the name, and the body uses the arguments.
-    named = kind.arguments is not None and field.name == "arguments"
-    return named or field.property.change is Change.IDENTITY or kind.spec.model_fields[field.attribute].is_required()
+    in_signature = kind.arguments is not None and field.name == "arguments"
+    return (
+        in_signature
+        or field.property.change is Change.IDENTITY
+        or kind.spec.model_fields[field.attribute].is_required()
+    )
 
 
-def container(kind: Kind) -> tuple[str, ...]:
+def container_parts(kind: Kind) -> tuple[str, ...]:
     """Return the name parts of the database or schema that contains the sample's object."""
     return _parts(kind)[:-1]
 
 
-def target(kind: Kind, parts: tuple[str, ...]) -> Target:
+def sample_target(kind: Kind, parts: tuple[str, ...]) -> Target:
     """Return the target with the given name parts and the sample's argument types."""
-    model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
+    model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     return kind.target_for(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
     """Return the name parts of the sample's object, outermost first."""
-    return _drive(kind.resolve_name_parts(kind.spec.model_validate(sample(kind.name)["spec"]), "", KINDS))
+    return _resolve_parts(kind.resolve_name_parts(kind.spec.model_validate(load_sample(kind.name)["spec"]), "", KINDS))
 
 
-def create(kind: Kind, parts: tuple[str, ...]) -> str:
+def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
-    model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
+    model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    return planning.build_create(kind, target(kind, parts), with_resolved_names(model, names)).text
+    return planning.build_create(kind, sample_target(kind, parts), with_resolved_names(model, names)).text
 
 
-def change(kind: Kind) -> dict[str, Any] | None:
+def alterable_change(kind: Kind) -> dict[str, Any] | None:
     """Return a change that ALTER can apply to the sample, or None if the kind has no comment field."""
     return {"comment": "changed"} if any(each.name == "comment" for each in kind.fields) else None
 
 
 def recreating_change(kind: Kind) -> dict[str, Any] | None:
     """Return a change that requires recreating a minimal object, or None if the kind has no such field."""
-    return next(({each.name: value} for each in kind.fields for value in _unreachable(kind, each)), None)
+    return next(({each.name: value} for each in kind.fields for value in _recreating_values(kind, each)), None)
 
 
-def _unreachable(kind: Kind, field: SpecField) -> Iterator[Any]:
+def _recreating_values(kind: Kind, field: SpecField) -> Iterator[Any]:
     """Yield the boolean and enum values that ALTER cannot reach when the field is unset."""
-    facts = field.property
-    if facts.change is Change.RECREATE and isinstance(facts.codec, Boolean):
+    prop = field.property
+    if prop.change is Change.RECREATE and isinstance(prop.codec, Boolean):
         yield True
-    if facts.recreate_when is not None:
+    if prop.recreate_when is not None:
         options = get_args(kind.spec.model_fields[field.attribute].annotation)
-        words = [word for option in options for word in get_args(option) if isinstance(word, str)]
-        yield from (word for word in words if facts.recreate_when(facts.reset.value, word))
+        choices = [word for option in options for word in get_args(option) if isinstance(word, str)]
+        yield from (word for word in choices if prop.recreate_when(prop.reset.value, word))
 
 
-def _drive(parts: NamePartsResolver) -> tuple[str, ...]:
+def _resolve_parts(parts: NamePartsResolver) -> tuple[str, ...]:
     try:
-        asked = next(parts)
+        reference = next(parts)
         while True:
-            kind = KINDS[asked.kind]
-            asked = parts.send(kind.spec.model_validate(sample(kind.name)["spec"]))
+            kind = KINDS[reference.kind]
+            reference = parts.send(kind.spec.model_validate(load_sample(kind.name)["spec"]))
     except StopIteration as end:
-        found: tuple[str, ...] = end.value
-        return found
+        resolved: tuple[str, ...] = end.value
+        return resolved

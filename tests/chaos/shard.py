@@ -10,17 +10,17 @@ from dataclasses import dataclass, field
 from random import Random
 
 from freehold.kinds.kind import Domain
-from tests.chaos.case import Case
-from tests.chaos.course import Death
+from tests.chaos.case import CrashCase
+from tests.chaos.course import CrashPoint
 from tests.chaos.lane import Lane
-from tests.chaos.round import SIZE, Round
-from tests.chaos.run import Run
-from tests.chaos.story import Recording, Story, Variant
-from tests.chaos.world import World
+from tests.chaos.round import MAX_ROUND_SIZE, Round
+from tests.chaos.run import CrashRun
+from tests.chaos.story import CrashScenario, Recording, ScenarioVariant
+from tests.chaos.world import ChaosEnvironment
 
 
 @dataclass
-class Tally:
+class ScenarioResult:
     """Results of all runs of one scenario.
 
     Attributes:
@@ -30,83 +30,87 @@ class Tally:
         violations: Pairs of crash point and message.
     """
 
-    story: Story
-    recording: Recording | None = None
-    deaths: Sequence[Death] = ()
+    scenario: CrashScenario
+    baseline: Recording | None = None
+    crashes: Sequence[CrashPoint] = ()
     runs: int = 0
     missed: int = 0
-    violations: list[tuple[Death | None, str]] = field(default_factory=list)
+    violations: list[tuple[CrashPoint | None, str]] = field(default_factory=list)
 
 
-Job = tuple[Tally, Death | None]
+Job = tuple[ScenarioResult, CrashPoint | None]
 
-Wanted = Callable[[Story, Death], bool]
+CrashFilter = Callable[[CrashScenario, CrashPoint], bool]
 """Selects the crash points to run."""
 
-Report = Callable[[Tally, Death | None, str | None], None]
+ProgressCallback = Callable[[ScenarioResult, CrashPoint | None, str | None], None]
 """Called after each run with the updated result, the crash point and the violation, if any."""
 
 
-class Shard:
+class ScenarioRunner:
     """Runs a list of scenarios.
 
     Attributes:
         results: One result per scenario, in order.
     """
 
-    def __init__(self, told: Iterable[Story], wanted: Wanted, report: Report) -> None:
-        self.tallies = [Tally(story) for story in told]
-        self._wanted = wanted
+    def __init__(self, selected: Iterable[CrashScenario], is_selected: CrashFilter, report: ProgressCallback) -> None:
+        self.results = [ScenarioResult(scenario) for scenario in selected]
+        self._is_selected = is_selected
         self._report = report
         self._numbers = itertools.count()
 
     async def run(self, lanes: int) -> None:
         """Run the baselines and then all selected crash points, using the given number of lanes."""
-        kinds = {each.story.specimen.kind.name: each.story.specimen.kind for each in self.tallies}
-        async with World(lanes, tuple(kinds.values())) as world:
-            await self._tell(world, [(tally, None) for tally in self.tallies])
-            await self._tell(world, [(tally, death) for tally in self.tallies for death in tally.deaths])
+        kinds = {each.scenario.template.kind.name: each.scenario.template.kind for each in self.results}
+        async with ChaosEnvironment(lanes, tuple(kinds.values())) as env:
+            await self._run_jobs(env, [(result, None) for result in self.results])
+            await self._run_jobs(env, [(result, crash) for result in self.results for crash in result.crashes])
 
-    async def _tell(self, world: World, jobs: list[Job]) -> None:
+    async def _run_jobs(self, env: ChaosEnvironment, jobs: list[Job]) -> None:
         # Shuffle so that an interrupted test has sampled every scenario and no round contains only transfers.
         Random(0).shuffle(jobs)  # noqa: S311  # not for cryptography
-        rounds = _rounds(jobs)
+        rounds = _group_into_rounds(jobs)
 
         async def work(lane: Lane) -> None:
-            for together in rounds:
-                runs = [self._run(world, lane, *job) for job in together]
-                await Round(world, lane, runs).play()
-                for (tally, _), run in zip(together, runs, strict=True):
-                    self._count(tally, run)
+            for batch in rounds:
+                runs = [self._build_run(env, lane, *job) for job in batch]
+                await Round(env, lane, runs).execute()
+                for (result, _), run in zip(batch, runs, strict=True):
+                    self._record(result, run)
 
-        async with asyncio.TaskGroup() as working:
-            for lane in world.lanes:
-                working.create_task(work(lane))
+        async with asyncio.TaskGroup() as group:
+            for lane in env.lanes:
+                group.create_task(work(lane))
 
-    def _run(self, world: World, lane: Lane, tally: Tally, death: Death | None) -> Run:
-        story = tally.story
-        case = Case(world, lane, story.specimen, next(self._numbers), story.variant is Variant.BLIND)
-        return Run(story, case, death, tally.recording)
+    def _build_run(
+        self, env: ChaosEnvironment, lane: Lane, result: ScenarioResult, crash: CrashPoint | None
+    ) -> CrashRun:
+        scenario = result.scenario
+        case = CrashCase(
+            env, lane, scenario.template, next(self._numbers), scenario.variant is ScenarioVariant.LIMITED_ROLE
+        )
+        return CrashRun(scenario, case, crash, result.baseline)
 
-    def _count(self, tally: Tally, run: Run) -> None:
-        story, death, violation = tally.story, run.course.death, None
-        if death is not None:
-            tally.runs += 1
-            tally.missed += not run.course.cut
+    def _record(self, result: ScenarioResult, run: CrashRun) -> None:
+        scenario, crash, violation = result.scenario, run.log.crash, None
+        if crash is not None:
+            result.runs += 1
+            result.missed += not run.log.crashed
         if run.violations:
             violation = "\n".join([*run.violations, *run.case.lane.last_lines(run.case.token.lower())])
-            tally.violations.append((death, violation))
-        elif death is None and run.found:
-            tally.recording = run.found
-            tally.deaths = [each for each in story.deaths(run.found) if self._wanted(story, each)]
-        self._report(tally, death, violation)
+            result.violations.append((crash, violation))
+        elif crash is None and run.result:
+            result.baseline = run.result
+            result.crashes = [each for each in scenario.crash_points(run.result) if self._is_selected(scenario, each)]
+        self._report(result, crash, violation)
 
 
-def _rounds(jobs: Sequence[Job]) -> Iterator[Sequence[Job]]:
+def _group_into_rounds(jobs: Sequence[Job]) -> Iterator[Sequence[Job]]:
     """Group jobs into rounds, ordered by domain so that a lane rarely switches controllers."""
     for domain in Domain:
-        of_domain = [job for job in jobs if job[0].story.specimen.kind.domain is domain]
-        yield from ([job] for job in of_domain if job[0].story.operation.fresh)
-        together = [job for job in of_domain if not job[0].story.operation.fresh]
-        count = math.ceil(len(together) / SIZE)
-        yield from (together[at::count] for at in range(count))
+        of_domain = [job for job in jobs if job[0].scenario.template.kind.domain is domain]
+        yield from ([job] for job in of_domain if job[0].scenario.operation.cold_start)
+        batch = [job for job in of_domain if not job[0].scenario.operation.cold_start]
+        count = math.ceil(len(batch) / MAX_ROUND_SIZE)
+        yield from (batch[index::count] for index in range(count))

@@ -12,15 +12,15 @@ from typing import Any
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 from tests.chaos import account, samples
-from tests.chaos.account import BLIND_ROLE, ROLE, STRANGER, Parts, Row
-from tests.harness.endpoint import Endpoint
+from tests.chaos.account import FOREIGN_ROLE, LIMITED_ROLE, ROLE, Parts, Row
+from tests.harness.endpoint import EmulatorProcess
 
 SECRET = "first-password"
 """Name of a Secret in the namespace of the resources."""
 
 
 @dataclass(frozen=True)
-class Specimen:
+class ResourceTemplate:
     """An object based on the sample of its kind.
 
     Attributes:
@@ -32,47 +32,47 @@ class Specimen:
 
     def parts(self, token: str) -> Parts:
         """Return the name parts of a run's object."""
-        return (*samples.container(self.kind), f"{token}_A")
+        return (*samples.container_parts(self.kind), f"{token}_A")
 
     def lookalikes(self, parts: Parts) -> Sequence[Parts]:
         """Return names that could be confused with this one: by LIKE wildcard, by case, or in another container."""
         *container, name = parts
         # Users whose names differ only in case would share a login name.
         by_case = [] if self.kind.also_unique else [(*container, name.lower())]
-        elsewhere = [(*[samples.OTHERS] * len(container), name)] if container else []
+        elsewhere = [(*[samples.FOREIGN_DATABASE] * len(container), name)] if container else []
         return [(*container, name.replace("_", "X")), *by_case, *elsewhere]
 
-    def spec(self, parts: Parts, *, bare: bool) -> dict[str, Any]:
+    def spec(self, parts: Parts, *, minimal: bool) -> dict[str, Any]:
         """Return the spec. If `minimal` is true, omit optional fields."""
-        return {**samples.spec(self.kind, parts[-1], bare=bare), **self.fields}
+        return {**samples.sample_spec(self.kind, parts[-1], minimal=minimal), **self.fields}
 
     def change(self) -> Mapping[str, Any] | None:
         """Return the fields that an update changes, or None if there are none."""
-        return samples.change(self.kind)
+        return samples.alterable_change(self.kind)
 
-    def ground(self, _parts: Parts) -> Sequence[str]:
+    def setup_statements(self, _parts: Parts) -> Sequence[str]:
         """Return the statements that create the prerequisites."""
         return ()
 
-    def make(self, parts: Parts) -> Sequence[str]:
+    def create_statements(self, parts: Parts) -> Sequence[str]:
         """Return the statements that create the object externally."""
-        return (samples.create(self.kind, parts),)
+        return (samples.create_statement(self.kind, parts),)
 
-    def replace(self, parts: Parts) -> Sequence[str]:
+    def replace_statements(self, parts: Parts) -> Sequence[str]:
         """Return the statements that create the object externally, replacing an existing one."""
-        return [each.replace("CREATE", "CREATE OR REPLACE", 1) for each in self.make(parts)]
+        return [each.replace("CREATE", "CREATE OR REPLACE", 1) for each in self.create_statements(parts)]
 
-    def remove(self, parts: Parts) -> str:
+    def drop_statement(self, parts: Parts) -> str:
         """Return the statement that removes the object."""
-        return f"DROP {self.kind.object_type} {samples.target(self.kind, parts).name.text}"
+        return f"DROP {self.kind.object_type} {samples.sample_target(self.kind, parts).name.text}"
 
-    async def rows(self, endpoint: Endpoint, token: str) -> dict[Parts, Sequence[Row]]:
+    async def rows(self, emulator: EmulatorProcess, token: str) -> dict[Parts, Sequence[Row]]:
         """Return the rows of a run's object and its lookalikes, without volatile columns."""
-        return {parts: [row] for parts, row in (await account.rows(endpoint, self.kind, f"%{token}%")).items()}
+        return {parts: [row] for parts, row in (await account.show_objects(emulator, self.kind, f"%{token}%")).items()}
 
 
 @dataclass(frozen=True, kw_only=True)
-class SlotSpecimen(Specimen):
+class BindingTemplate(ResourceTemplate):
     """A binding on an object created for the run. `%` in fields and statements is replaced by that object's name.
 
     Attributes:
@@ -84,7 +84,7 @@ class SlotSpecimen(Specimen):
 
     on: str
     changed: Mapping[str, Any] | None = None
-    theirs: tuple[str, ...]
+    foreign_statements: tuple[str, ...]
     show: str
 
     def parts(self, token: str) -> Parts:
@@ -99,30 +99,30 @@ class SlotSpecimen(Specimen):
     def change(self) -> Mapping[str, Any] | None:
         return self.changed
 
-    def ground(self, parts: Parts) -> Sequence[str]:
+    def setup_statements(self, parts: Parts) -> Sequence[str]:
         return (f"CREATE {self.on} {parts[0]}",)
 
-    def make(self, parts: Parts) -> Sequence[str]:
-        return [each.replace("%", parts[0]) for each in self.theirs]
+    def create_statements(self, parts: Parts) -> Sequence[str]:
+        return [each.replace("%", parts[0]) for each in self.foreign_statements]
 
-    def remove(self, parts: Parts) -> str:
+    def drop_statement(self, parts: Parts) -> str:
         return f"DROP {self.on} {parts[0]}"
 
-    async def rows(self, endpoint: Endpoint, token: str) -> dict[Parts, Sequence[Row]]:
-        ours, ask = self.parts(token), partial(endpoint.control.sql, role=STRANGER, warehouse="READING")
+    async def rows(self, emulator: EmulatorProcess, token: str) -> dict[Parts, Sequence[Row]]:
+        own_parts, query = self.parts(token), partial(emulator.control.sql, role=FOREIGN_ROLE, warehouse="READING")
         return {
-            parts: await asyncio.to_thread(ask, self.show.replace("%", parts[0]))
-            for parts in (ours, *self.lookalikes(ours))
+            parts: await asyncio.to_thread(query, self.show.replace("%", parts[0]))
+            for parts in (own_parts, *self.lookalikes(own_parts))
         }
 
 
 _VALUES = ("OURS", "CHANGED", "THEIRS")
 
-FURNITURE = (
+SETUP_STATEMENTS = (
     "CREATE ROLE GRANTEE",
     *(f"CREATE ROLE {each}" for each in _VALUES),
     "GRANT OWNERSHIP ON ROLE GRANTEE TO ROLE OURS",
-    *(f"GRANT ROLE {each} TO ROLE {role}" for each in _VALUES for role in (ROLE, BLIND_ROLE)),
+    *(f"GRANT ROLE {each} TO ROLE {role}" for each in _VALUES for role in (ROLE, LIMITED_ROLE)),
     *(f"CREATE NETWORK POLICY {each} ALLOWED_IP_LIST = ('127.0.0.1')" for each in _VALUES),
     *(f"GRANT OWNERSHIP ON NETWORK POLICY {each} TO ROLE OURS" for each in _VALUES),
     "CREATE DATABASE TAGS",
@@ -132,23 +132,23 @@ FURNITURE = (
 )
 """Statements that create the roles, policies and tags that the bindings use."""
 
-_SLOTS = (
-    SlotSpecimen(
+_BINDING_TEMPLATES = (
+    BindingTemplate(
         KINDS["AccountRoleAssignment"],
         {"roleName": "%", "toRole": "GRANTEE"},
         on="ROLE",
-        theirs=("REVOKE ROLE % FROM ROLE GRANTEE", "GRANT ROLE % TO ROLE GRANTEE"),
+        foreign_statements=("REVOKE ROLE % FROM ROLE GRANTEE", "GRANT ROLE % TO ROLE GRANTEE"),
         show="SHOW GRANTS OF ROLE %",
     ),
-    SlotSpecimen(
+    BindingTemplate(
         KINDS["GrantOwnership"],
         {"objectType": "WAREHOUSE", "objectName": "%", "accountRole": "OURS"},
         on="WAREHOUSE",
         changed={"accountRole": "CHANGED"},
-        theirs=("GRANT OWNERSHIP ON WAREHOUSE % TO ROLE THEIRS",),
+        foreign_statements=("GRANT OWNERSHIP ON WAREHOUSE % TO ROLE THEIRS",),
         show="SHOW GRANTS ON WAREHOUSE %",
     ),
-    SlotSpecimen(
+    BindingTemplate(
         KINDS["GrantPrivilegesToAccountRole"],
         {
             "privileges": ["MONITOR", "USAGE"],
@@ -157,32 +157,35 @@ _SLOTS = (
         },
         on="WAREHOUSE",
         changed={"privileges": ["OPERATE", "USAGE"]},
-        theirs=(
+        foreign_statements=(
             "REVOKE MONITOR, USAGE ON WAREHOUSE % FROM ROLE GRANTEE",
             "GRANT MONITOR, USAGE ON WAREHOUSE % TO ROLE GRANTEE",
         ),
         show="SHOW GRANTS ON WAREHOUSE %",
     ),
-    SlotSpecimen(
+    BindingTemplate(
         KINDS["NetworkPolicyAttachment"],
         {"policyName": "OURS", "targetType": "USER", "targetName": "%"},
         on="USER",
         changed={"policyName": "CHANGED"},
-        theirs=("ALTER USER % SET NETWORK_POLICY = THEIRS",),
+        foreign_statements=("ALTER USER % SET NETWORK_POLICY = THEIRS",),
         show="SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN USER %",
     ),
-    SlotSpecimen(
+    BindingTemplate(
         KINDS["TagAssociation"],
         {"tagName": "TAGS.PUBLIC.TEAM", "tagValue": "ours", "objectType": "WAREHOUSE", "objectName": "%"},
         on="WAREHOUSE",
         changed={"tagValue": "changed"},
-        theirs=("ALTER WAREHOUSE % SET TAG TAGS.PUBLIC.TEAM = 'theirs'",),
+        foreign_statements=("ALTER WAREHOUSE % SET TAG TAGS.PUBLIC.TEAM = 'theirs'",),
         show="SELECT * FROM TABLE(TAGS.INFORMATION_SCHEMA.TAG_REFERENCES('%', 'WAREHOUSE'))",
     ),
 )
 """One template per type of binding: role assignment, ownership, grant, policy attachment and tag value."""
 
-_BEYOND_THE_SAMPLE = {"User": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}}
+_EXTRA_FIELDS = {"User": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}}
 """Write-only fields to cover: a secret, and a field that needs an ALTER after the CREATE."""
 
-SPECIMENS = (*(Specimen(kind, _BEYOND_THE_SAMPLE.get(kind.name, {})) for kind in samples.killed_kinds()), *_SLOTS)
+TEMPLATES = (
+    *(ResourceTemplate(kind, _EXTRA_FIELDS.get(kind.name, {})) for kind in samples.crash_tested_kinds()),
+    *_BINDING_TEMPLATES,
+)

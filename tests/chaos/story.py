@@ -8,19 +8,19 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from tests.chaos.course import Death, Request, Timing
-from tests.chaos.operations import OPERATIONS, Operation
-from tests.chaos.specimens import SPECIMENS, Specimen
+from tests.chaos.course import CrashPoint, CrashTiming, ProxiedRequest
+from tests.chaos.operations import OPERATIONS, CrashOperation
+from tests.chaos.specimens import TEMPLATES, ResourceTemplate
 
 
-class Variant(StrEnum):
+class ScenarioVariant(StrEnum):
     """Additional circumstances of a scenario."""
 
     PLAIN = "plain"
     """The role sees all objects, and there are no external changes."""
-    TAKEN = "taken"
+    REPLACED = "taken"
     """Another user replaces the object while no controller is running."""
-    BLIND = "blind"
+    LIMITED_ROLE = "blind"
     """The role cannot see all objects, so it cannot prove that an object is absent."""
 
 
@@ -33,58 +33,58 @@ class Recording:
         outcomes: Number of write statements by text and outcome.
     """
 
-    requests: Sequence[Request]
+    requests: Sequence[ProxiedRequest]
     state: Mapping[str, Any]
     outcomes: Counter[tuple[str, str | None]]
 
 
 @dataclass(frozen=True)
-class Story:
+class CrashScenario:
     """A combination of an object or binding, an operation and a variant."""
 
-    specimen: Specimen
-    operation: Operation
-    variant: Variant
+    template: ResourceTemplate
+    operation: CrashOperation
+    variant: ScenarioVariant
 
     def __str__(self) -> str:
-        return f"{self.specimen.kind.name} {self.operation.name} {self.variant}"
+        return f"{self.template.kind.name} {self.operation.name} {self.variant}"
 
-    def deaths(self, recording: Recording) -> Iterator[Death]:
+    def crash_points(self, baseline: Recording) -> Iterator[CrashPoint]:
         """Yield the crash points to test.
 
         The plain variant crashes around every request. Other variants crash once per state that the next process can
         observe: before the first write and after each write.
         """
-        if self.variant is not Variant.PLAIN:
-            writes = [each for each in recording.requests if each.writes]
-            yield Death(writes[0], Timing.BEFORE)
-            yield from (Death(each, Timing.AFTER) for each in writes)
+        if self.variant is not ScenarioVariant.PLAIN:
+            writes = [each for each in baseline.requests if each.writes]
+            yield CrashPoint(writes[0], CrashTiming.BEFORE)
+            yield from (CrashPoint(each, CrashTiming.AFTER) for each in writes)
             return
-        for each in recording.requests:
-            if not (self.operation.fresh and each.own):
-                yield Death(each, Timing.BEFORE)
-                yield Death(each, Timing.AFTER)
+        for each in baseline.requests:
+            if not (self.operation.cold_start and each.run_specific):
+                yield CrashPoint(each, CrashTiming.BEFORE)
+                yield CrashPoint(each, CrashTiming.AFTER)
                 if each.writes and each.statement:
-                    yield Death(each, Timing.LATE)
+                    yield CrashPoint(each, CrashTiming.LATE)
 
 
-def stories() -> list[Story]:
+def all_scenarios() -> list[CrashScenario]:
     """Return all scenarios."""
     return [
-        Story(specimen, operation, variant)
-        for variant in Variant
-        for specimen in SPECIMENS
+        CrashScenario(template, operation, variant)
+        for variant in ScenarioVariant
+        for template in TEMPLATES
         for operation in OPERATIONS
-        if operation.fits(specimen) and _differs(variant, specimen, operation)
+        if operation.applies_to(template) and _is_distinct(variant, template, operation)
     ]
 
 
-def _differs(variant: Variant, specimen: Specimen, operation: Operation) -> bool:
+def _is_distinct(variant: ScenarioVariant, template: ResourceTemplate, operation: CrashOperation) -> bool:
     """Return True if the variant has a distinct, checkable final state for this template and operation."""
-    kind = specimen.kind
-    if variant is Variant.PLAIN or operation.fresh:
-        return variant is Variant.PLAIN
-    if variant is Variant.BLIND:
+    kind = template.kind
+    if variant is ScenarioVariant.PLAIN or operation.cold_start:
+        return variant is ScenarioVariant.PLAIN
+    if variant is ScenarioVariant.LIMITED_ROLE:
         # A limited role cannot prove that an object is empty, so it drops the object only with force-destroy.
         return operation.name not in ("delete", "force-new") or not kind.content
     # A foreign grant is indistinguishable from an identical grant of ours whose response was lost.

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from tests.chaos.course import Death
-from tests.chaos.shard import Shard
-from tests.chaos.story import Story, stories
+from tests.chaos.course import CrashPoint
+from tests.chaos.shard import ScenarioRunner
+from tests.chaos.story import CrashScenario, all_scenarios
 
-_TOLD = frozenset(
+_SCENARIOS = frozenset(
     {
         "Warehouse create plain",
         "Warehouse create taken",
@@ -25,15 +25,19 @@ _TOLD = frozenset(
 )
 
 
-def _changes_the_account(_story: Story, death: Death) -> bool:
-    return death.request.statement and death.request.writes
+def _is_write_statement(_scenario: CrashScenario, crash: CrashPoint) -> bool:
+    return crash.request.statement and crash.request.writes
 
 
 @pytest.mark.crash
 async def test_crash_around_write_statement_recovers_to_baseline_state() -> None:
-    shard = Shard([each for each in stories() if str(each) in _TOLD], _changes_the_account, lambda *_: None)
-    await shard.run(lanes=2)
-    assert len(shard.tallies) == len(_TOLD)
-    violations = [f"{tally.story}: {death}\n{what}" for tally in shard.tallies for death, what in tally.violations]
+    runner = ScenarioRunner(
+        [each for each in all_scenarios() if str(each) in _SCENARIOS], _is_write_statement, lambda *_: None
+    )
+    await runner.run(lanes=2)
+    assert len(runner.results) == len(_SCENARIOS)
+    violations = [
+        f"{result.scenario}: {crash}\n{message}" for result in runner.results for crash, message in result.violations
+    ]
     assert not violations, "\n\n".join(violations)
-    assert all(tally.runs for tally in shard.tallies)
+    assert all(result.runs for result in runner.results)

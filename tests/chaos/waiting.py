@@ -5,18 +5,18 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 
-SECONDS = 120.0
+TIMEOUT_SECONDS = 120.0
 """Default timeout, long enough for a busy machine."""
 
-_LOOK_AGAIN = 0.1
+_POLL_SECONDS = 0.1
 
 
-class TimedOut(Exception):
+class WaitTimeout(Exception):
     """A condition did not become true in time."""
 
 
 async def eventually(
-    condition: Callable[[], Awaitable[bool]], seconds: float, what: str, *, every: float = _LOOK_AGAIN
+    condition: Callable[[], Awaitable[bool]], seconds: float, description: str, *, every: float = _POLL_SECONDS
 ) -> None:
     """Poll an asynchronous condition until it is true.
 
@@ -33,13 +33,13 @@ async def eventually(
             while not await condition():  # noqa: ASYNC110  # other processes cannot set an asyncio.Event
                 await asyncio.sleep(every)
     except TimeoutError:
-        raise TimedOut(f"waited {seconds:g} s in vain for {what}") from None
+        raise WaitTimeout(f"waited {seconds:g} s in vain for {description}") from None
 
 
-async def until(holds: Callable[[], object], what: str) -> None:
+async def until(predicate: Callable[[], object], description: str) -> None:
     """Poll a synchronous condition until it is true, for at most `TIMEOUT_SECONDS`."""
 
     async def condition() -> bool:
-        return bool(holds())
+        return bool(predicate())
 
-    await eventually(condition, SECONDS, what, every=3 * _LOOK_AGAIN)
+    await eventually(condition, TIMEOUT_SECONDS, description, every=3 * _POLL_SECONDS)

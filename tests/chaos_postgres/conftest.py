@@ -7,35 +7,35 @@ from collections.abc import Iterator
 import pytest
 
 from freehold_devstack.demo.postgres import story
-from freehold_devstack.demo.postgres.stage import PostgresStage, opened
+from freehold_devstack.demo.postgres.stage import PostgresDemo, start_postgres_demo
 from freehold_devstack.demo.screen import Screen
-from tests.harness.real_postgres import Tenant
+from tests.harness.real_postgres import PostgresTenant
 
 
 @pytest.fixture(scope="session")
-def stage() -> Iterator[PostgresStage]:
-    with opened(Screen()) as stage:
-        stage.play(story.install)
-        yield stage
+def demo() -> Iterator[PostgresDemo]:
+    with start_postgres_demo(Screen()) as demo:
+        demo.run_step(story.install)
+        yield demo
 
 
 @pytest.fixture(scope="session")
-def team(stage: PostgresStage) -> Tenant:
+def team(demo: PostgresDemo) -> PostgresTenant:
     """A tenant with the cluster `main` and the database `shop`, whose table `items` has one row."""
-    team = Tenant(stage, "team")
+    team = PostgresTenant(demo, "team")
     team.kubectl("create", "namespace", team.namespace)
-    cluster, database = team.cluster("main"), team.database("shop", "main")
-    team.says(cluster, "ProvisionerNotInstalled")
-    stage.play(story.install_cloudnativepg)
-    team.ready(cluster, database)
-    team.fill("shop")
+    cluster, database = team.apply_cluster("main"), team.apply_database("shop", "main")
+    team.wait_for_reason(cluster, "ProvisionerNotInstalled")
+    demo.run_step(story.install_cloudnativepg)
+    team.wait_ready(cluster, database)
+    team.insert_test_data("shop")
     return team
 
 
 @pytest.fixture(autouse=True)
-def evidence(request: pytest.FixtureRequest, stage: PostgresStage) -> Iterator[None]:
+def diagnostics_on_failure(request: pytest.FixtureRequest, demo: PostgresDemo) -> Iterator[None]:
     """Save logs, events and resources if a test fails."""
     before = request.session.testsfailed
     yield
     if request.session.testsfailed > before:
-        stage.screen.say(f"logs, events and resources: {stage.collect()}")
+        demo.screen.explain(f"logs, events and resources: {demo.save_diagnostics()}")

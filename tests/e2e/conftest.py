@@ -8,7 +8,7 @@ import pytest
 
 from freehold_devstack import prerequisites
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import Stage, opened
+from freehold_devstack.demo.stage import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.errors import MissingPrerequisiteError
 from freehold_devstack.prerequisites import Tier
 
@@ -29,7 +29,7 @@ def cluster_tier() -> None:
 
 
 @pytest.fixture(scope="session")
-def stage() -> Iterator[Stage]:
+def demo() -> Iterator[SnowflakeDemo]:
     """A one-node cluster with the project's images and an account. Each test must uninstall Freehold."""
-    with opened(Screen()) as stage:
-        yield stage
+    with start_cluster_demo(Screen()) as demo:
+        yield demo

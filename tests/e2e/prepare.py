@@ -4,24 +4,24 @@ Tests can build their own prerequisites, but that would take CPU from the cluste
 """
 
 from freehold_devstack import addons, build, cnpg_images, images, prerequisites
-from freehold_devstack.errors import reported
+from freehold_devstack.errors import exit_on_error
 from freehold_devstack.prerequisites import Tier
 from release import REPOSITORY
 
-EARLY = "0.0.1"
+OLD_VERSION = "0.0.1"
 """Version of the chart and images that test_release.py upgrades from."""
 
 
 def main() -> None:
     """Build everything that is not in the cache."""
-    with reported():
+    with exit_on_error():
         prerequisites.ensure(Tier.CLUSTER)
-        images.pause(build.ensure())
-        prerequisites.promtool()
-        addons.coredns()
+        images.pause_image(build.ensure())
+        prerequisites.ensure_promtool()
+        addons.ensure_coredns()
         cnpg_images.ensure()
-        images.project(REPOSITORY, (*images.TARGETS, images.EMULATOR))
-        images.project(REPOSITORY, tag=EARLY)
+        images.project_images(REPOSITORY, (*images.TARGETS, images.EMULATOR))
+        images.project_images(REPOSITORY, tag=OLD_VERSION)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 from freehold_devstack.cluster import Cluster
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 
 FOLDER = Path(__file__).parents[2] / "docs/scenarios/analytics-platform"
 SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"
@@ -20,13 +20,13 @@ SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"
 Manifest = dict[str, Any]
 
 
-def declared() -> list[Manifest]:
+def scenario_manifests() -> list[Manifest]:
     """Return the manifests that `kubectl apply -k` applies."""
     files = yaml.safe_load((FOLDER / "kustomization.yaml").read_text())["resources"]
     return [each for file in files for each in yaml.safe_load_all((FOLDER / file).read_text())]
 
 
-def prepared() -> list[Manifest]:
+def setup_manifests() -> list[Manifest]:
     """Return the manifests that the platform team applies first."""
     return list(yaml.safe_load_all((FOLDER / "setup/setup.yaml").read_text()))
 
@@ -36,42 +36,46 @@ def shuffled(manifests: Sequence[Manifest], seed: int) -> list[Manifest]:
     return random.Random(seed).sample(manifests, k=len(manifests))  # noqa: S311  # must be repeatable
 
 
-def listed(manifests: Iterable[Manifest]) -> str:
+def to_list_json(manifests: Iterable[Manifest]) -> str:
     """Serialize manifests as a List for kubectl."""
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(manifests)})
 
 
-class Scene:
+class Scenario:
     """The scenario's resources in a cluster."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
 
     def apply(self, manifests: Iterable[Manifest]) -> None:
-        self._cluster.kubectl("apply", "-f", "-", input=listed(manifests))
+        self._cluster.kubectl("apply", "-f", "-", input=to_list_json(manifests))
 
     def delete(self, manifests: Iterable[Manifest]) -> None:
         """Request deletion without waiting."""
-        self._cluster.kubectl("delete", "-f", "-", "--wait=false", input=listed(manifests))
+        self._cluster.kubectl("delete", "-f", "-", "--wait=false", input=to_list_json(manifests))
 
-    def ready(self, seconds: float) -> None:
+    def wait_ready(self, seconds: float) -> None:
         """Wait until every resource is Ready."""
-        until(lambda: not any(self._unready()), seconds, "the scenario to be Ready", lambda: "\n".join(self._unready()))
+        wait_until(
+            lambda: not any(self._unready()), seconds, "the scenario to be Ready", lambda: "\n".join(self._unready())
+        )
 
-    def gone(self, seconds: float) -> None:
+    def wait_deleted(self, seconds: float) -> None:
         """Wait until all resources and claims are deleted."""
 
-        def left() -> str:
+        def remaining() -> str:
             return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._claims())])
 
-        until(lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be gone", left)
+        wait_until(
+            lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be gone", remaining
+        )
 
     def _unready(self) -> Iterable[str]:
-        for each in self._resources():
-            conditions = each.get("status", {}).get("conditions", ())
-            ready: Manifest = next((one for one in conditions if one["type"] == "Ready"), {})
+        for resource in self._resources():
+            conditions = resource.get("status", {}).get("conditions", ())
+            ready: Manifest = next((condition for condition in conditions if condition["type"] == "Ready"), {})
             if ready.get("status") != "True":
-                name = f"{each['kind']} {each['metadata']['namespace']}/{each['metadata']['name']}"
+                name = f"{resource['kind']} {resource['metadata']['namespace']}/{resource['metadata']['name']}"
                 yield f"{name}: {ready.get('reason')}: {ready.get('message')}"
 
     def _resources(self) -> Iterator[Manifest]:

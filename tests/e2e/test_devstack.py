@@ -18,8 +18,8 @@ import yaml
 
 from freehold_devstack import cgroups, images
 from freehold_devstack.cluster import Cluster
-from freehold_devstack.processes import ProcessId, until
-from freehold_devstack.state import State
+from freehold_devstack.processes import ProcessId, wait_until
+from freehold_devstack.state import InstanceState
 
 IMAGE = "devstack/pause:1"
 
@@ -43,10 +43,10 @@ def run_pod(cluster: Cluster, name: str, image: str) -> None:
 
 def await_service_account(cluster: Cluster) -> None:
     path = cluster.api.path("v1", "ServiceAccount", name="default")
-    until(lambda: cluster.api.get(path) is not None, 60, "the default service account to be made")
+    wait_until(lambda: cluster.api.get(path) is not None, 60, "the default service account to be made")
 
 
-class Traces:
+class ClusterFootprint:
     """Finds a cluster's processes, control groups and files. Processes are matched by network or cgroup, not name.
 
     Args:
@@ -54,50 +54,50 @@ class Traces:
         networks: Inode numbers of its network namespaces.
     """
 
-    def __init__(self, state: State, networks: set[int]) -> None:
+    def __init__(self, state: InstanceState, networks: set[int]) -> None:
         self._folder = state.directory
         self._groups = cgroups.root_name(state.directory, "")
         self._networks = networks
-        self._noted = self._processes()
+        self._initial = self._processes()
 
     @property
     def programs(self) -> set[str]:
         """Names of the processes that were running initially."""
-        return set(self._noted.values())
+        return set(self._initial.values())
 
     def running(self) -> list[str]:
         """Return the names of the initial and newer processes that are still running."""
-        return [name for process, name in (self._noted | self._processes()).items() if process.alive]
+        return [name for process, name in (self._initial | self._processes()).items() if process.alive]
 
-    def left(self) -> list[object]:
+    def leftovers(self) -> list[object]:
         """Return everything that must not exist after the cluster has stopped."""
         groups = cgroups.HIERARCHIES.glob(f"**/{self._groups}*")
         mounts = [line for line in Path("/proc/self/mounts").read_text().splitlines() if str(self._folder) in line]
         return [*self.running(), *groups, *mounts, *self._folder.parent.glob(self._folder.name)]
 
     def _processes(self) -> dict[ProcessId, str]:
-        found = {}
+        processes = {}
         for entry in Path("/proc").glob("[0-9]*"):
             try:
                 inside = (entry / "ns/net").stat().st_ino in self._networks
                 if inside or self._groups in (entry / "cgroup").read_text():
-                    found[ProcessId.of(int(entry.name))] = (entry / "comm").read_text().strip()
+                    processes[ProcessId.from_pid(int(entry.name))] = (entry / "comm").read_text().strip()
             except OSError:  # the process has exited, or even root cannot inspect it
                 continue
-        return found
+        return processes
 
 
 @contextmanager
-def traced(cluster: Cluster) -> Iterator[Traces]:
+def record_footprint(cluster: Cluster) -> Iterator[ClusterFootprint]:
     """Record the footprint of a running cluster."""
-    with ExitStack() as held:
+    with ExitStack() as stack:
         started = [cluster.state.process(component.name) for component in cluster.state.components()]
         processes = [cluster.record.supervisor, *(process for process in started if process)]
         # Keep the namespaces open, so that their inode numbers are not reused.
-        files = [held.enter_context(Path(f"/proc/{process.pid}/ns/net").open("rb")) for process in processes]
-        traces = Traces(cluster.state, {os.fstat(file.fileno()).st_ino for file in files})
-        assert traces.programs >= {"etcd", "kubelet", "containerd", "containerd-shim", "kube-proxy", "pause"}
-        yield traces
+        files = [stack.enter_context(Path(f"/proc/{process.pid}/ns/net").open("rb")) for process in processes]
+        footprint = ClusterFootprint(cluster.state, {os.fstat(file.fileno()).st_ino for file in files})
+        assert footprint.programs >= {"etcd", "kubelet", "containerd", "containerd-shim", "kube-proxy", "pause"}
+        yield footprint
 
 
 @pytest.fixture(scope="module")
@@ -108,7 +108,7 @@ def cluster() -> Iterator[Cluster]:
 
 
 @pytest.fixture
-def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
+def owned_cluster() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
     """A cluster with a pod, and the separate process that owns it, in its own process group."""
     program = (
         "import signal, sys; from freehold_devstack.cluster import Cluster\n"
@@ -133,7 +133,7 @@ def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
 
 
 def test_pod_runs_from_image_added_after_start(cluster: Cluster) -> None:
-    added = images.pause(cluster.binaries, reference="devstack/added-later:1")
+    added = images.pause_image(cluster.binaries, reference="devstack/added-later:1")
     cluster.add_images([added])
     run_pod(cluster, "added", f"registry.example/{added.reference}")
 
@@ -142,7 +142,7 @@ def test_registry_rejects_unknown_tag(cluster: Cluster) -> None:
     await_service_account(cluster)
     cluster.kubectl("create", "-f", "-", input=pod("wrong-tag", "devstack/pause:absent"))
     reason = "jsonpath={.status.containerStatuses[0].state.waiting.reason}"
-    until(
+    wait_until(
         lambda: cluster.kubectl("get", "pod", "wrong-tag", "-o", reason).stdout in ("ErrImagePull", "ImagePullBackOff"),
         120,
         "the pull to fail",
@@ -151,13 +151,13 @@ def test_registry_rejects_unknown_tag(cluster: Cluster) -> None:
 
 def test_cluster_network_is_reachable_only_after_entering_it(cluster: Cluster) -> None:
     with socket.create_server(("127.0.0.1", 0)) as outside:
-        own = outside.getsockname()[1]
-        with cluster.joined(), socket.create_server((cluster.host_address, 0)) as server:
+        outside_port = outside.getsockname()[1]
+        with cluster.enter_network(), socket.create_server((cluster.host_address, 0)) as server:
             inside = server.getsockname()[1]
             socket.create_connection((cluster.host_address, inside)).close()
             with pytest.raises(ConnectionRefusedError):
-                socket.create_connection(("127.0.0.1", own))
-        socket.create_connection(("127.0.0.1", own)).close()
+                socket.create_connection(("127.0.0.1", outside_port))
+        socket.create_connection(("127.0.0.1", outside_port)).close()
 
 
 @pytest.mark.parametrize("user", ["admin", "system:serviceaccount:default:default"])
@@ -180,23 +180,23 @@ def test_killed_node_restarts_and_stop_leaves_nothing_behind() -> None:
         cluster.start_node(2)
         await_condition(cluster, "node/node2", "Ready")
         run_pod(cluster, "running", IMAGE)
-        with traced(cluster) as traces:
+        with record_footprint(cluster) as footprint:
             cluster.stop()
-            assert traces.left() == []
+            assert footprint.leftovers() == []
 
 
-def test_interrupted_owner_leaves_nothing_behind(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
-    cluster, owner = owned
-    with traced(cluster) as traces:
+def test_interrupted_owner_leaves_nothing_behind(owned_cluster: tuple[Cluster, subprocess.Popen[str]]) -> None:
+    cluster, owner = owned_cluster
+    with record_footprint(cluster) as footprint:
         os.killpg(owner.pid, signal.SIGINT)  # like Ctrl-C
         owner.wait(60)
-        assert traces.left() == []
+        assert footprint.leftovers() == []
 
 
-def test_no_process_survives_killed_supervisor(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
-    cluster, _ = owned
-    with traced(cluster) as traces:
+def test_no_process_survives_killed_supervisor(owned_cluster: tuple[Cluster, subprocess.Popen[str]]) -> None:
+    cluster, _ = owned_cluster
+    with record_footprint(cluster) as footprint:
         cluster.record.supervisor.signal(signal.SIGKILL)
-        until(lambda: traces.running() == [], 20, "all processes to be gone")
+        wait_until(lambda: footprint.running() == [], 20, "all processes to be gone")
         Cluster(cluster.name).stop()
-        assert traces.left() == []
+        assert footprint.leftovers() == []

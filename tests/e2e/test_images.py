@@ -12,54 +12,56 @@ from packaging.utils import canonicalize_name
 
 from freehold_devstack import images
 from release import REPOSITORY, version
-from tests.e2e.prepare import EARLY
+from tests.e2e.prepare import OLD_VERSION
 
-MEGABYTES = {"webhook": 125, "controllers": 200, "emulator": 100}
+MAX_DEPENDENCY_MB = {"webhook": 125, "controllers": 200, "emulator": 100}
 """Maximum uncompressed size of the dependency layer."""
 
 
 @dataclass(frozen=True)
-class Built:
+class BuiltImage:
     """An image and its two layers above the base."""
 
     target: str
     configuration: Any
     dependencies: tarfile.TarFile
-    ours: tarfile.TarFile
+    application: tarfile.TarFile
 
 
-def opened(archive: tarfile.TarFile, member: str | tarfile.TarInfo) -> IO[bytes]:
+def open_member(archive: tarfile.TarFile, member: str | tarfile.TarInfo) -> IO[bytes]:
     file = archive.extractfile(member)
     assert file
     return file
 
 
 @pytest.fixture(scope="module", params=(*images.TARGETS, images.EMULATOR))
-def built(request: pytest.FixtureRequest) -> Iterator[Built]:
-    (image,) = images.project(REPOSITORY, [request.param])
+def built(request: pytest.FixtureRequest) -> Iterator[BuiltImage]:
+    (image,) = images.project_images(REPOSITORY, [request.param])
     with tarfile.open(image.archive) as archive:
-        (manifest,) = json.load(opened(archive, "manifest.json"))
+        (manifest,) = json.load(open_member(archive, "manifest.json"))
         with (
-            tarfile.open(fileobj=opened(archive, manifest["Layers"][-2])) as dependencies,
-            tarfile.open(fileobj=opened(archive, manifest["Layers"][-1])) as ours,
+            tarfile.open(fileobj=open_member(archive, manifest["Layers"][-2])) as dependencies,
+            tarfile.open(fileobj=open_member(archive, manifest["Layers"][-1])) as application_layer,
         ):
-            yield Built(request.param, json.load(opened(archive, manifest["Config"])), dependencies, ours)
+            yield BuiltImage(
+                request.param, json.load(open_member(archive, manifest["Config"])), dependencies, application_layer
+            )
 
 
-def test_image_runs_as_user_without_write_access(built: Built) -> None:
+def test_image_runs_as_user_without_write_access(built: BuiltImage) -> None:
     assert built.configuration["config"]["User"] == "65532:65532"
-    files = [each for each in (*built.dependencies, *built.ours) if not each.issym()]
+    files = [each for each in (*built.dependencies, *built.application) if not each.issym()]
     assert not [each.name for each in files if each.uid or each.mode & 0o002]
 
 
-def test_layers_are_within_size_limits(built: Built) -> None:
-    assert sum(each.size for each in built.dependencies) < MEGABYTES[built.target] * 1e6
-    assert sum(each.size for each in built.ours) < 15e6
+def test_layers_are_within_size_limits(built: BuiltImage) -> None:
+    assert sum(each.size for each in built.dependencies) < MAX_DEPENDENCY_MB[built.target] * 1e6
+    assert sum(each.size for each in built.application) < 15e6
     assert not [each for each in built.dependencies.getnames() if re.search(r"site-packages/(freehold|uv|pip)\b", each)]
 
 
-def test_only_emulator_image_contains_emulator_and_it_has_no_other_project_code(built: Built) -> None:
-    paths = "\n".join((*built.dependencies.getnames(), *built.ours.getnames()))
+def test_only_emulator_image_contains_emulator_and_it_has_no_other_project_code(built: BuiltImage) -> None:
+    paths = "\n".join((*built.dependencies.getnames(), *built.application.getnames()))
     devstack = set(re.findall(r"site-packages/freehold_devstack/([^_/\n][^/\n]*)", paths))
     if built.target == images.EMULATOR:
         assert devstack == {"snowflake", "pki.py"}
@@ -68,20 +70,20 @@ def test_only_emulator_image_contains_emulator_and_it_has_no_other_project_code(
         assert not devstack
 
 
-def test_files_and_bytecode_have_no_timestamps(built: Built) -> None:
-    for layer in (built.dependencies, built.ours):
+def test_files_and_bytecode_have_no_timestamps(built: BuiltImage) -> None:
+    for layer in (built.dependencies, built.application):
         assert {each.mtime for each in layer} == {0}
-        flags = {opened(layer, each).read(8)[4] for each in layer if each.name.endswith(".pyc")}
+        flags = {open_member(layer, each).read(8)[4] for each in layer if each.name.endswith(".pyc")}
         assert flags == {1}  # PEP 552: hash-based instead of timestamp-based
 
 
-def test_sbom_lists_installed_packages(built: Built) -> None:
-    bill = json.load(opened(built.ours, "opt/freehold/sbom.cdx.json"))
-    application = bill["metadata"]["component"]["purl"]
+def test_sbom_lists_installed_packages(built: BuiltImage) -> None:
+    sbom = json.load(open_member(built.application, "opt/freehold/sbom.cdx.json"))
+    application = sbom["metadata"]["component"]["purl"]
     name = "devstack" if built.target == images.EMULATOR else built.target
     assert application == f"pkg:pypi/freehold-{name}@{version.current()}"
-    listed = {application, *(each["purl"] for each in bill["components"])}
-    paths = "\n".join((*built.dependencies.getnames(), *built.ours.getnames()))
+    listed = {application, *(each["purl"] for each in sbom["components"])}
+    paths = "\n".join((*built.dependencies.getnames(), *built.application.getnames()))
     installed = re.findall(r"site-packages/([^/\n]+)-([^/\n]+)\.dist-info/METADATA", paths)
     assert {each for each in listed if each.startswith("pkg:pypi/")} == {
         f"pkg:pypi/{canonicalize_name(name)}@{number}" for name, number in installed
@@ -92,9 +94,9 @@ def test_sbom_lists_installed_packages(built: Built) -> None:
 def test_different_tag_produces_different_image() -> None:
     """The upgrade test depends on this, and builds the same tag anyway."""
     configurations = set()
-    for tag in None, EARLY:
-        (image,) = images.project(REPOSITORY, ["webhook"], tag=tag)
+    for tag in None, OLD_VERSION:
+        (image,) = images.project_images(REPOSITORY, ["webhook"], tag=tag)
         with tarfile.open(image.archive) as archive:
-            (manifest,) = json.load(opened(archive, "manifest.json"))
+            (manifest,) = json.load(open_member(archive, "manifest.json"))
         configurations.add(manifest["Config"])
     assert len(configurations) == 2

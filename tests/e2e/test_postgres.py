@@ -8,12 +8,12 @@ from dataclasses import dataclass, field, replace
 import pytest
 
 from freehold_devstack.demo.postgres import story
-from freehold_devstack.demo.postgres.stage import PostgresStage, opened
-from freehold_devstack.demo.postgres.story import STORY, Step
+from freehold_devstack.demo.postgres.stage import PostgresDemo, start_postgres_demo
+from freehold_devstack.demo.postgres.story import STEPS, Step
 from freehold_devstack.demo.screen import Screen
-from tests.harness.real_postgres import WRONG_PASSWORD, Tenant
+from tests.harness.real_postgres import WRONG_PASSWORD, PostgresTenant
 
-ALLOWED = {
+ALLOWED_ROLES = {
     "TABLE visits; TABLE reports.daily": {"admin", "rw", "ro"},
     "SELECT digest('of an extension', 'sha256')": {"admin", "rw", "ro"},
     "INSERT INTO visits DEFAULT VALUES": {"admin", "rw"},
@@ -33,108 +33,108 @@ ALLOWED = {
 
 
 @dataclass
-class Telling:
+class DemoProgress:
     """Runs each demo step at most once, on the cluster that all tests in this file share."""
 
-    stage: PostgresStage
+    demo: PostgresDemo
     succeeded: dict[Step, bool] = field(default_factory=dict)
 
-    def through(self, last: Step) -> PostgresStage:
-        for step in STORY[: STORY.index(last) + 1]:
+    def run_through(self, last: Step) -> PostgresDemo:
+        for step in STEPS[: STEPS.index(last) + 1]:
             if step not in self.succeeded:
                 self.succeeded[step] = False
-                self.stage.play(step)
+                self.demo.run_step(step)
                 self.succeeded[step] = True
             assert self.succeeded[step], f"the step {step.__name__} has failed before"
-        return self.stage
+        return self.demo
 
 
 @pytest.fixture(scope="module")
-def telling() -> Iterator[Telling]:
-    with opened(Screen()) as stage:
-        yield Telling(stage)
+def progress() -> Iterator[DemoProgress]:
+    with start_postgres_demo(Screen()) as demo:
+        yield DemoProgress(demo)
 
 
 @pytest.fixture(scope="module")
-def declared(telling: Telling) -> PostgresStage:
+def demo_with_tables(progress: DemoProgress) -> PostgresDemo:
     """One server with two databases, and tables created after the privileges were granted."""
-    stage = telling.through(story.declare)
+    demo = progress.run_through(story.declare)
     tables = "CREATE TABLE visits (id serial); CREATE TABLE reports.daily (id serial)"
-    stage.sql(stage.login("shop", "app-analytics", "admin"), tables)
-    return stage
+    demo.sql(demo.login("shop", "app-analytics", "admin"), tables)
+    return demo
 
 
 @pytest.mark.parametrize("role", ["ro", "rw", "admin"])
-def test_role_has_exactly_its_intended_privileges(declared: PostgresStage, role: str) -> None:
-    login = declared.login("shop", "app-analytics", role)
-    for statement, roles in ALLOWED.items():
-        refusal = declared.refusal(login, statement)
-        assert not refusal if role in roles else "ERROR:  permission denied" in refusal, statement
+def test_role_has_exactly_its_intended_privileges(demo_with_tables: PostgresDemo, role: str) -> None:
+    login = demo_with_tables.login("shop", "app-analytics", role)
+    for statement, roles in ALLOWED_ROLES.items():
+        error = demo_with_tables.sql_error(login, statement)
+        assert not error if role in roles else "ERROR:  permission denied" in error, statement
 
 
 @pytest.mark.parametrize("role", ["ro", "rw", "admin"])
-def test_role_cannot_connect_to_other_database(declared: PostgresStage, role: str) -> None:
-    login = replace(declared.login("shop", "app-analytics", role), database="catalog")
-    assert "permission denied for database" in declared.refusal(login)
+def test_role_cannot_connect_to_other_database(demo_with_tables: PostgresDemo, role: str) -> None:
+    login = replace(demo_with_tables.login("shop", "app-analytics", role), database="catalog")
+    assert "permission denied for database" in demo_with_tables.sql_error(login)
 
 
-def test_pooler_accepts_only_the_roles_own_password(declared: PostgresStage) -> None:
-    login = declared.login("shop", "app-catalog", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
-    declared.wait_for(lambda: not declared.refusal(login), 60, "the pooler's Service to lead to it")
-    other = declared.login("shop", "app-catalog", "admin").password
-    assert "authentication failed" in declared.refusal(replace(login, password=other))
+def test_pooler_accepts_only_the_roles_own_password(demo_with_tables: PostgresDemo) -> None:
+    login = demo_with_tables.login("shop", "app-catalog", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
+    demo_with_tables.wait_for(lambda: not demo_with_tables.sql_error(login), 60, "the pooler's Service to lead to it")
+    other_password = demo_with_tables.login("shop", "app-catalog", "admin").password
+    assert "authentication failed" in demo_with_tables.sql_error(replace(login, password=other_password))
 
 
-def test_second_owner_is_rejected(telling: Telling) -> None:
-    telling.through(story.refuse_second_owner)
+def test_second_owner_is_rejected(progress: DemoProgress) -> None:
+    progress.run_through(story.reject_second_owner)
 
 
-def test_application_logs_in_with_generated_secret(telling: Telling) -> None:
-    telling.through(story.log_in)
+def test_application_logs_in_with_generated_secret(progress: DemoProgress) -> None:
+    progress.run_through(story.log_in)
 
 
-def test_drift_is_corrected(telling: Telling) -> None:
-    telling.through(story.repair)
+def test_drift_is_corrected(progress: DemoProgress) -> None:
+    progress.run_through(story.correct_drift)
 
 
-def test_clone_of_running_cluster_has_its_data_but_not_its_passwords(telling: Telling) -> None:
-    telling.through(story.log_in).play(copy)
+def test_clone_of_running_cluster_has_its_data_but_not_its_passwords(progress: DemoProgress) -> None:
+    progress.run_through(story.log_in).run_step(clone_cluster)
 
 
-def copy(stage: PostgresStage) -> None:
+def clone_cluster(demo: PostgresDemo) -> None:
     """Clone a running cluster"""
-    team = Tenant(stage, "data")
+    team = PostgresTenant(demo, "data")
     superuser = team.superuser("orders")
-    stage.sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
+    demo.sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
     stale = (
         superuser,
         replace(superuser, user="contractor", password="known"),
-        stage.login("shop", "app-catalog", "rw"),
-        stage.login("shop", "app-analytics", "admin"),
+        demo.login("shop", "app-catalog", "rw"),
+        demo.login("shop", "app-analytics", "admin"),
     )
-    stage.checkpoint("data", "orders")
-    cluster = team.cluster("copy", bootstrapFrom={"cluster": {"name": "orders"}})
-    database = team.database("catalog", "copy", adoptionPolicy="adopt", deletionPolicy="Delete")
-    team.ready(database, cluster)
+    demo.checkpoint("data", "orders")
+    cluster = team.apply_cluster("copy", bootstrapFrom={"cluster": {"name": "orders"}})
+    database = team.apply_database("catalog", "copy", adoptionPolicy="adopt", deletionPolicy="Delete")
+    team.wait_ready(database, cluster)
 
-    own = team.superuser("copy")
-    assert stage.sql(team.login("catalog", "rw"), "SELECT name FROM items") == "teapot"
+    clone_superuser = team.superuser("copy")
+    assert demo.sql(team.login("catalog", "rw"), "SELECT name FROM items") == "teapot"
     for login in stale:
-        assert WRONG_PASSWORD in stage.refusal(replace(login, host=own.host)), login
-        assert not stage.refusal(login), "the source is as it was"
+        assert WRONG_PASSWORD in demo.sql_error(replace(login, host=clone_superuser.host)), login
+        assert not demo.sql_error(login), "the source is as it was"
     can_log_in = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname !~ '^(cnpg|streaming)_' ORDER BY 1"
-    assert stage.sql(own, can_log_in).split() == ["catalog_admin", "catalog_rw", "postgres"]
+    assert demo.sql(clone_superuser, can_log_in).split() == ["catalog_admin", "catalog_rw", "postgres"]
 
-    stage.sql(own, "CREATE ROLE newcomer LOGIN PASSWORD 'known'")
-    team.change(cluster, allowedNamespaces=["shop"])
-    team.ready(cluster)
-    assert not stage.refusal(replace(own, user="newcomer", password="known")), "it is swept once"
+    demo.sql(clone_superuser, "CREATE ROLE newcomer LOGIN PASSWORD 'known'")
+    team.patch_spec(cluster, allowedNamespaces=["shop"])
+    team.wait_ready(cluster)
+    assert not demo.sql_error(replace(clone_superuser, user="newcomer", password="known")), "it is swept once"
     team.delete(database, cluster)
 
 
-def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(telling: Telling) -> None:
-    telling.through(story.kill_node)
+def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(progress: DemoProgress) -> None:
+    progress.run_through(story.kill_node)
 
 
-def test_deletion_drops_only_owned_objects(telling: Telling) -> None:
-    telling.through(story.delete)
+def test_deletion_drops_only_owned_objects(progress: DemoProgress) -> None:
+    progress.run_through(story.delete)

@@ -17,22 +17,22 @@ from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.placement import SHARD_COUNT
 from freehold_devstack.demo import account
-from freehold_devstack.demo.base import SYSTEM
+from freehold_devstack.demo.base import SYSTEM_NAMESPACE
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import Stage, opened
+from freehold_devstack.demo.stage import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.snowflake.control_client import ControlClient
 from freehold_devstack.snowflake.journal import OK
 from tests.chaos.waiting import eventually, until
-from tests.e2e.scenario import Scene
+from tests.e2e.scenario import Scenario
 from tests.harness import placement
-from tests.harness.leases import latest, recorded
-from tests.integration.controllers.tenant import AMPLE
-from tests.soak.people import told
+from tests.harness.leases import latest_assignment, record_leases
+from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
+from tests.soak.people import ready_condition
 
-SECONDS = 300
+TIMEOUT_SECONDS = 300
 """Timeout of every wait, sized for a busy machine."""
 
-WAIT = f"--namespace={SYSTEM} --timeout={SECONDS}s"
+WAIT = f"--namespace={SYSTEM_NAMESPACE} --timeout={TIMEOUT_SECONDS}s"
 CONTROLLER = "freehold-schema"
 SEQUENCES = KINDS["Sequence"].resource.path
 DATABASE = "REPLICAS"
@@ -40,46 +40,46 @@ DATABASE = "REPLICAS"
 SCHEMAS = 64
 """Enough schemas that each of three replicas owns the shard of at least one, whatever their names."""
 
-PACE = 0.5
+PAUSE_SECONDS = 0.5
 """Pause between two new resources."""
 
 
 @pytest.fixture(scope="module")
-def stage() -> Iterator[Stage]:
+def demo() -> Iterator[SnowflakeDemo]:
     """A two-node cluster with the second node cordoned. It is not shared, so these tests can run in parallel."""
-    with opened(Screen(), nodes=2) as stage:
-        stage.run("kubectl cordon node2")
-        yield stage
+    with start_cluster_demo(Screen(), nodes=2) as demo:
+        demo.run("kubectl cordon node2")
+        yield demo
 
 
 @pytest.fixture(scope="module")
-def installed(stage: Stage) -> Iterator[Stage]:
+def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     """One replica of each controller on the first node. Additional replicas are scheduled on the second."""
     schema = {
         "extraArgs": ["--lease-duration=9", "--statement-timeout=5"],
         # Prevent eviction, so that the same process reconnects.
         "tolerations": [{"operator": "Exists", "effect": "NoExecute"}],
     }
-    stage.run(
+    demo.run(
         f"helm install freehold charts/freehold {WAIT} --create-namespace --wait --hide-notes"
-        f" --set image.registry=registry.example --set allowedHosts={{{stage.account.host}}}"
+        f" --set image.registry=registry.example --set allowedHosts={{{demo.account.host}}}"
         f" --set webhook.enabled=false --set-json 'schema={json.dumps(schema)}'"
     )
-    stage.run(f"kubectl create secret generic replicas --namespace {SYSTEM} --from-file=private_key.pem")
-    provider = yaml.safe_load((stage.folder / "providerconfig.yaml").read_text())
+    demo.run(f"kubectl create secret generic replicas --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
+    provider = yaml.safe_load((demo.folder / "providerconfig.yaml").read_text())
     provider["spec"]["credentials"]["secretRef"]["name"] = "replicas"
-    provider["spec"] |= {"allowedNamespaces": [SYSTEM], "budget": AMPLE}
-    Scene(stage.cluster).apply([provider])
+    provider["spec"] |= {"allowedNamespaces": [SYSTEM_NAMESPACE], "budget": HIGH_RATE_LIMIT}
+    Scenario(demo.cluster).apply([provider])
     for each in (f"DATABASE {DATABASE}", *(f"SCHEMA {DATABASE}.S{number}" for number in range(SCHEMAS))):
-        stage.account.execute("FREEHOLD", f"CREATE {each}")
-    stage.run(f"kubectl wait providerconfig/default --for=condition=Ready {WAIT}")
-    stage.run("kubectl cordon node1")
-    stage.run("kubectl uncordon node2")
-    yield stage
-    sequences = stage.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM)
-    stage.cluster.api.delete(sequences)
-    stage.wait_for(lambda: not stage.cluster.api.items(sequences, limit="1"), SECONDS, "the sequences to be gone")
-    stage.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
+        demo.account.execute("FREEHOLD", f"CREATE {each}")
+    demo.run(f"kubectl wait providerconfig/default --for=condition=Ready {WAIT}")
+    demo.run("kubectl cordon node1")
+    demo.run("kubectl uncordon node2")
+    yield demo
+    sequences = demo.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM_NAMESPACE)
+    demo.cluster.api.delete(sequences)
+    demo.wait_for(lambda: not demo.cluster.api.items(sequences, limit="1"), TIMEOUT_SECONDS, "the sequences to be gone")
+    demo.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
 
 
 @dataclass
@@ -92,96 +92,103 @@ class Replicas:
         applied: Names of the Sequence resources created so far.
     """
 
-    stage: Stage
+    demo: SnowflakeDemo
     kube: KubeClient
     snowflake: ControlClient
-    history: list[placement.Sighted]
+    history: list[placement.LeaseVersion]
     since: int
     applied: list[str] = field(default_factory=list)
 
     @asynccontextmanager
     async def under_load(self) -> AsyncIterator[None]:
         """Create sequences round-robin across the schemas while the body runs, then wait until all are Ready."""
-        over = asyncio.Event()
+        stop = asyncio.Event()
 
         async def load() -> None:
-            while not over.is_set():
+            while not stop.is_set():
                 name = f"s{secrets.token_hex(6)}"
                 spec = {"name": name, "databaseName": DATABASE, "schemaName": f"S{len(self.applied) % SCHEMAS}"}
                 head = {"apiVersion": SEQUENCES.api_version, "kind": SEQUENCES.kind, "metadata": {"name": name}}
-                await self.kube.create(SEQUENCES, {**head, "spec": spec | {"deletionPolicy": "Orphan"}}, SYSTEM)
+                await self.kube.create(
+                    SEQUENCES, {**head, "spec": spec | {"deletionPolicy": "Orphan"}}, SYSTEM_NAMESPACE
+                )
                 self.applied.append(name)
-                await asyncio.sleep(PACE)
+                await asyncio.sleep(PAUSE_SECONDS)
 
         async with asyncio.TaskGroup() as group:
             group.create_task(load())
             yield
-            over.set()
-        await eventually(self._ready, SECONDS, "all to be Ready", every=1)
+            stop.set()
+        await eventually(self._ready, TIMEOUT_SECONDS, "all to be Ready", every=1)
 
     async def _ready(self) -> bool:
-        pages = self.kube.list(SEQUENCES, SYSTEM)
-        return {told(each)[0] async for page in pages for each in page.objects} == {"Available"}
+        pages = self.kube.list(SEQUENCES, SYSTEM_NAMESPACE)
+        return {ready_condition(each)[0] async for page in pages for each in page.objects} == {"Available"}
 
     async def scale(self, count: int) -> None:
-        line = f"kubectl scale deployment/{CONTROLLER} --namespace {SYSTEM} --replicas={count}"
-        await asyncio.to_thread(self.stage.run, line)
+        line = f"kubectl scale deployment/{CONTROLLER} --namespace {SYSTEM_NAMESPACE} --replicas={count}"
+        await asyncio.to_thread(self.demo.run, line)
 
-    async def budget(self, budget: object) -> None:
-        await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM, {"spec": {"budget": budget}})
+    async def set_rate_limit(self, rate_limit: object) -> None:
+        await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM_NAMESPACE, {"spec": {"budget": rate_limit}})
 
-    async def pile_up(self) -> None:
+    async def build_backlog(self) -> None:
         """Lower the rate limit until statements queue up. Replicas can then send them without the API server."""
-        await self.budget({"perController": {"rate": 1, "burst": 1}})
-        enough = len(self.applied) + 14
-        await until(lambda: len(self.applied) >= enough, "statements to pile up")
+        await self.set_rate_limit({"perController": {"rate": 1, "burst": 1}})
+        target = len(self.applied) + 14
+        await until(lambda: len(self.applied) >= target, "statements to pile up")
 
-    async def working(self, count: int) -> None:
+    async def wait_until_working(self, count: int) -> None:
         """Wait until `count` replicas own all shards and each has created an object since this call."""
         since = self.snowflake.latest
 
-        async def all_work() -> bool:
-            made = await asyncio.to_thread(self.snowflake.statements, "^CREATE", since=since, outcome=OK)
-            now = latest(self.history, CONTROLLER)
-            epochs = {epoch for _, _, (_, _, epoch) in placement.sent(made)}
-            makers = {seat.replica for seat in now.owners.values() if seat.epoch in epochs}
-            return len(now.owners) == SHARD_COUNT and len(now.replicas) == len(makers) == count
+        async def all_working() -> bool:
+            creates = await asyncio.to_thread(self.snowflake.statements, "^CREATE", since=since, outcome=OK)
+            assignment = latest_assignment(self.history, CONTROLLER)
+            epochs = {epoch for _, _, (_, _, epoch) in placement.tagged_statements(creates)}
+            active_replicas = {owner.replica for owner in assignment.owners.values() if owner.epoch in epochs}
+            return len(assignment.owners) == SHARD_COUNT and len(assignment.replicas) == len(active_replicas) == count
 
-        await eventually(all_work, SECONDS, f"{count} members to work", every=0.5)
+        await eventually(all_working, TIMEOUT_SECONDS, f"{count} members to work", every=0.5)
 
-    def judge(self) -> None:
+    def verify_journal(self) -> None:
         """Assert that no statement was sent by a former shard owner, and that each object was created once."""
         assert not placement.violations(self.snowflake.since(self.since), self.history)
-        made = self.snowflake.statements("^CREATE", since=self.since, outcome=OK)
-        assert sorted(each.form.name[-1] for each, _, _ in placement.sent(made) if each.form) == sorted(self.applied)
+        creates = self.snowflake.statements("^CREATE", since=self.since, outcome=OK)
+        assert sorted(each.form.name[-1] for each, _, _ in placement.tagged_statements(creates) if each.form) == sorted(
+            self.applied
+        )
 
 
 @pytest.fixture
-async def replicas(installed: Stage) -> AsyncIterator[Replicas]:
+async def replicas(installed: SnowflakeDemo) -> AsyncIterator[Replicas]:
     cluster = installed.cluster
-    with cluster.joined():
+    with cluster.enter_network():
         snowflake = installed.account.control
-        async with KubeClient.from_kubeconfig(cluster.kubeconfig) as kube, recorded(kube, SYSTEM) as history:
+        async with (
+            KubeClient.from_kubeconfig(cluster.kubeconfig) as kube,
+            record_leases(kube, SYSTEM_NAMESPACE) as history,
+        ):
             yield Replicas(installed, kube, snowflake, history, snowflake.latest)
 
 
 async def test_all_replicas_work_after_scale_up_and_take_over_after_scale_down(replicas: Replicas) -> None:
     async with replicas.under_load():
         await replicas.scale(3)
-        await replicas.working(3)
+        await replicas.wait_until_working(3)
         await replicas.scale(2)
-        await replicas.working(2)
-    replicas.judge()
+        await replicas.wait_until_working(2)
+    replicas.verify_journal()
 
 
-@pytest.mark.parametrize("sparing", [account.PORT, None], ids=["but from Snowflake", "from everything"])
-async def test_isolated_node_stops_sending_and_rejoins(replicas: Replicas, sparing: int | None) -> None:
+@pytest.mark.parametrize("allowed_port", [account.PORT, None], ids=["but from Snowflake", "from everything"])
+async def test_isolated_node_stops_sending_and_rejoins(replicas: Replicas, allowed_port: int | None) -> None:
     await replicas.scale(2)
     async with replicas.under_load():
-        await replicas.working(2)
-        await replicas.pile_up()
-        with replicas.stage.cluster.cut_off(2, sparing=sparing):
-            await replicas.budget(AMPLE)
-            await replicas.working(1)
-        await replicas.working(2)
-    replicas.judge()
+        await replicas.wait_until_working(2)
+        await replicas.build_backlog()
+        with replicas.demo.cluster.isolate_node(2, allowed_port=allowed_port):
+            await replicas.set_rate_limit(HIGH_RATE_LIMIT)
+            await replicas.wait_until_working(1)
+        await replicas.wait_until_working(2)
+    replicas.verify_journal()

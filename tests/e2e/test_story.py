@@ -2,19 +2,19 @@
 
 import pytest
 
-from freehold_devstack.demo.stage import Stage
-from freehold_devstack.demo.story import STORY, Step
+from freehold_devstack.demo.stage import SnowflakeDemo
+from freehold_devstack.demo.story import STEPS, Step
 
 
 @pytest.fixture(scope="module")
-def told() -> list[Step]:
+def completed_steps() -> list[Step]:
     """The steps that have succeeded so far."""
     return []
 
 
-@pytest.mark.parametrize("step", STORY, ids=lambda step: step.__name__)
-def test_demo_step(stage: Stage, told: list[Step], step: Step) -> None:
-    if tuple(told) != STORY[: STORY.index(step)]:
+@pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)
+def test_demo_step(demo: SnowflakeDemo, completed_steps: list[Step], step: Step) -> None:
+    if tuple(completed_steps) != STEPS[: STEPS.index(step)]:
         pytest.skip("an earlier step has failed")
-    stage.play(step)
-    told.append(step)
+    demo.run_step(step)
+    completed_steps.append(step)

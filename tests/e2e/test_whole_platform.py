@@ -8,20 +8,20 @@ import pytest
 
 from freehold.kinds.registry import KINDS
 from freehold.role_script import AbsenceProof, required_grants
-from freehold_devstack.demo.account import Account
-from freehold_devstack.demo.stage import Stage
-from freehold_devstack.processes import until
+from freehold_devstack.demo.account import DemoAccount
+from freehold_devstack.demo.stage import SnowflakeDemo
+from freehold_devstack.processes import wait_until
 from tests.e2e.helm import UNINSTALL
-from tests.e2e.scenario import Scene, declared, prepared, shuffled
-from tests.integration.controllers.tenant import AMPLE
+from tests.e2e.scenario import Scenario, scenario_manifests, setup_manifests, shuffled
+from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
 
 ADMIN = "ACCOUNTADMIN"
-SYSTEM = "freehold-system"
+SYSTEM_NAMESPACE = "freehold-system"
 PLATFORM = "data-platform"
-SECONDS = 300.0
+TIMEOUT_SECONDS = 300.0
 """Timeout of each phase, sized for a busy machine."""
 
-LISTS = (
+SHOW_TARGETS = (
     *("DATABASES", "WAREHOUSES", "ROLES", "USERS", "SHARES", "INTEGRATIONS", "NETWORK POLICIES"),
     *("GRANTS ON ACCOUNT", "GRANTS TO ROLE SYSADMIN"),
 )
@@ -57,59 +57,64 @@ DRIFT = {
 
 
 @pytest.fixture
-def scene(stage: Stage) -> Iterator[Scene]:
+def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     """The platform team's setup from the scenario's README, with the demo's account."""
-    account, scene = stage.account, Scene(stage.cluster)
+    account, scenario = demo.account, Scenario(demo.cluster)
     account.execute(ADMIN, "CREATE WAREHOUSE FREEHOLD")
     # The role script's last line. It lets administrators change Freehold's objects, which causes the drift.
     account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
-    stage.run(
-        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"
+    demo.run(
+        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{account.host}}} --set fieldExports.enabled=true"
         " --set certificates.mode=selfManaged --set webhook.replicas=1 --set postgres.replicas=0"
         # Reserve CPU, for which the control plane and the test also compete.
         " --set account.resources.requests.cpu=700m --set schema.resources.requests.cpu=700m"
     )
-    manifests = prepared()
+    manifests = setup_manifests()
     (provider,) = (each for each in manifests if each["kind"] == "ProviderConfig")
     provider["spec"] |= {"account": "ACME-DEMO", "host": account.host, "caBundle": account.ca}
-    provider["spec"] |= {"resyncInterval": "10s", "budget": AMPLE}
-    scene.apply(each for each in manifests if each is not provider)
-    stage.run(f"kubectl create secret generic snowflake --namespace {PLATFORM} --from-file=private_key.pem")
-    scene.apply([provider])
-    stage.run(f"kubectl wait providerconfig/default --namespace {PLATFORM} --for=condition=Ready --timeout=150s")
-    yield scene
-    stage.run(f"kubectl delete providerconfig/default --namespace {PLATFORM} --timeout=60s")
-    stage.run(UNINSTALL)
+    provider["spec"] |= {"resyncInterval": "10s", "budget": HIGH_RATE_LIMIT}
+    scenario.apply(each for each in manifests if each is not provider)
+    demo.run(f"kubectl create secret generic snowflake --namespace {PLATFORM} --from-file=private_key.pem")
+    scenario.apply([provider])
+    demo.run(f"kubectl wait providerconfig/default --namespace {PLATFORM} --for=condition=Ready --timeout=150s")
+    yield scenario
+    demo.run(f"kubectl delete providerconfig/default --namespace {PLATFORM} --timeout=60s")
+    demo.run(UNINSTALL)
 
 
-def _inventory(account: Account) -> dict[str, list[str]]:
+def _inventory(account: DemoAccount) -> dict[str, list[str]]:
     """Return the names of all account-level objects and grants."""
-    found = {each: account.execute(ADMIN, f"SHOW {each}") for each in LISTS}
-    return {each: sorted(str((row.get("privilege"), row["name"])) for row in rows) for each, rows in found.items()}
+    results = {each: account.execute(ADMIN, f"SHOW {each}") for each in SHOW_TARGETS}
+    return {each: sorted(str((row.get("privilege"), row["name"])) for row in rows) for each, rows in results.items()}
 
 
-def _unmended(account: Account) -> str:
+def _uncorrected_drift(account: DemoAccount) -> str:
     """Describe each external change that is not yet corrected, with the current rows."""
-    found = {statement: (account.execute(ADMIN, query), cells) for statement, (query, cells) in DRIFT.items()}
+    results = {statement: (account.execute(ADMIN, query), cells) for statement, (query, cells) in DRIFT.items()}
     return "\n".join(
         f"{statement}: {rows}"
-        for statement, (rows, cells) in found.items()
+        for statement, (rows, cells) in results.items()
         if not any(row.items() >= cells.items() for row in rows)
     )
 
 
-def test_shuffled_platform_is_created_corrected_and_fully_deleted(stage: Stage, scene: Scene) -> None:
-    account = stage.account
+def test_shuffled_platform_is_created_corrected_and_fully_deleted(demo: SnowflakeDemo, scenario: Scenario) -> None:
+    account = demo.account
     before = _inventory(account)
-    scene.apply(shuffled(declared(), seed=1))
-    scene.ready(SECONDS)
+    scenario.apply(shuffled(scenario_manifests(), seed=1))
+    scenario.wait_ready(TIMEOUT_SECONDS)
     for statement in DRIFT:
         account.execute(ADMIN, statement)
-    until(lambda: not _unmended(account), SECONDS, "drift to be mended", lambda: _unmended(account))
-    scene.ready(SECONDS)
-    scene.delete(shuffled(declared(), seed=2))
-    scene.gone(SECONDS)
+    wait_until(
+        lambda: not _uncorrected_drift(account),
+        TIMEOUT_SECONDS,
+        "drift to be mended",
+        lambda: _uncorrected_drift(account),
+    )
+    scenario.wait_ready(TIMEOUT_SECONDS)
+    scenario.delete(shuffled(scenario_manifests(), seed=2))
+    scenario.wait_deleted(TIMEOUT_SECONDS)
     assert _inventory(account) == before

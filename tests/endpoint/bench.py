@@ -26,7 +26,7 @@ from freehold_devstack.snowflake.results import ResultSet
 from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.sessions import Session
 
-FOLDER = Path(__file__).parent / "cases"
+CASES_DIR = Path(__file__).parent / "cases"
 EXPECTATIONS = frozenset({"rows", "status", "columns", "effect", "error"})
 KEYS = EXPECTATIONS | {"sql", "as", "user", "account", "later", "text", "message", "sqlstate"}
 START_MILLISECONDS = 1_800_000_000_000
@@ -36,7 +36,7 @@ Step = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
-class Case:
+class SqlCase:
     """A named list of steps.
 
     Attributes:
@@ -67,23 +67,23 @@ class Case:
 
 
 @cache
-def load() -> tuple[Case, ...]:
+def load_cases() -> tuple[SqlCase, ...]:
     """Return the cases of all files."""
-    return tuple(_cases())
+    return tuple(_read_cases())
 
 
-def _cases() -> Iterator[Case]:
-    for file in sorted(FOLDER.glob("*.yaml")):
+def _read_cases() -> Iterator[SqlCase]:
+    for file in sorted(CASES_DIR.glob("*.yaml")):
         for name, steps in yaml.load(file.read_text(), yaml.CSafeLoader).items():
             settings = steps[0] if isinstance(steps[0], dict) and "sql" not in steps[0] else {}
-            kept = [{"sql": step} if isinstance(step, str) else step for step in steps[bool(settings) :]]
-            for step in kept:
+            normalized = [{"sql": step} if isinstance(step, str) else step for step in steps[bool(settings) :]]
+            for step in normalized:
                 if unknown := step.keys() - KEYS:
                     raise ValueError(f"{file.name}, {name}: {sorted(unknown)}")
-            yield Case(file.stem, name, settings, tuple(kept))
+            yield SqlCase(file.stem, name, settings, tuple(normalized))
 
 
-class Clock:
+class StepClock:
     """A clock that advances one second per statement, unless the step sets `later`."""
 
     def __init__(self) -> None:
@@ -92,29 +92,29 @@ class Clock:
     def __call__(self) -> float:
         return self.now
 
-    def move(self, step: Step) -> None:
+    def advance(self, step: Step) -> None:
         self.now += step.get("later", 1)
 
 
-def session_of(engine: Engine, step: Step) -> Session:
+def open_session(engine: Engine, step: Step) -> Session:
     """Open the session that a step with `as` requests."""
     return engine.session_as(role=step["as"], user=step.get("user"), account=step.get("account"))
 
 
-class Bench:
+class CaseRunner:
     """Runs a case directly on the engine, without the driver."""
 
-    def __init__(self, case: Case) -> None:
-        self._clock = Clock()
+    def __init__(self, case: SqlCase) -> None:
+        self._clock = StepClock()
         self.engine = Engine(clock=self._clock)
         self.engine.add_accounts(*case.seed.accounts)
         self.session = self.engine.session_as(role="R")
 
     def prepare(self, step: Step) -> None:
         """Advance the clock and switch to the step's session."""
-        self._clock.move(step)
+        self._clock.advance(step)
         if "as" in step:
-            self.session = session_of(self.engine, step)
+            self.session = open_session(self.engine, step)
 
     def run(self, step: Step) -> ResultSet:
         """Execute the step's statement.

@@ -24,7 +24,7 @@ os.environ["SNOWFLAKE_DISABLE_PLATFORM_DETECTION"] = "true"
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
 
 
-class Clock:
+class ManualClock:
     """A clock that tests advance manually. It must start near the real time, which the driver puts in its tokens."""
 
     def __init__(self, now: float) -> None:
@@ -34,16 +34,16 @@ class Clock:
         return self.now
 
 
-class Keys:
+class UserKeys:
     """Private keys of the test user: two registered keys and an unregistered one."""
 
     def __init__(self) -> None:
         self.rsa = rsa.generate_private_key(65537, 2048)
         self.ec = ec.generate_private_key(ec.SECP256R1())
-        self.stranger = ec.generate_private_key(ec.SECP256R1())
+        self.unregistered = ec.generate_private_key(ec.SECP256R1())
 
 
-def der(key: PrivateKey) -> bytes:
+def private_der(key: PrivateKey) -> bytes:
     return key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption())
 
 
@@ -52,8 +52,8 @@ def public_pem(key: PrivateKey) -> str:
 
 
 @pytest.fixture(scope="session")
-def keys() -> Keys:
-    return Keys()
+def keys() -> UserKeys:
+    return UserKeys()
 
 
 @pytest.fixture(scope="session")
@@ -62,12 +62,12 @@ def certificate(tmp_path_factory: pytest.TempPathFactory) -> Certificate:
 
 
 @pytest.fixture
-def clock() -> Clock:
-    return Clock(time.time())
+def clock() -> ManualClock:
+    return ManualClock(time.time())
 
 
 @pytest.fixture
-def seed(keys: Keys) -> Seed:
+def seed(keys: UserKeys) -> Seed:
     """One account with the role OPERATOR, which owns nothing and can create databases and warehouses."""
     operator = SeedUser(
         password="correct horse",
@@ -87,28 +87,28 @@ def seed(keys: Keys) -> Seed:
     )
 
 
-class Start(Protocol):
+class StartEmulator(Protocol):
     """Starts an emulator that stops at the end of the test."""
 
     def __call__(self, **options: Any) -> Awaitable[SnowflakeEmulator]: ...
 
 
 @pytest.fixture
-async def start(seed: Seed, certificate: Certificate, clock: Clock) -> AsyncIterator[Start]:
+async def start(seed: Seed, certificate: Certificate, clock: ManualClock) -> AsyncIterator[StartEmulator]:
     started: list[SnowflakeEmulator] = []
 
     async def start_one(**options: Any) -> SnowflakeEmulator:
-        endpoint = SnowflakeEmulator(seed, certificate, **{"clock": clock, "answer_within": 0.05, **options})
-        started.append(await endpoint.__aenter__())
-        return endpoint
+        emulator = SnowflakeEmulator(seed, certificate, **{"clock": clock, "answer_within": 0.05, **options})
+        started.append(await emulator.__aenter__())
+        return emulator
 
     yield start_one
-    for endpoint in started:
-        await endpoint.__aexit__(None, None, None)
+    for emulator in started:
+        await emulator.__aexit__(None, None, None)
 
 
 @pytest.fixture
-async def endpoint(start: Start) -> SnowflakeEmulator:
+async def emulator(start: StartEmulator) -> SnowflakeEmulator:
     return await start()
 
 
@@ -117,14 +117,14 @@ Connect = Callable[..., Awaitable[Any]]
 
 
 @pytest.fixture
-async def connect(keys: Keys) -> AsyncIterator[Connect]:
+async def connect(keys: UserKeys) -> AsyncIterator[Connect]:
     connections: list[Any] = []
 
-    async def connect_one(endpoint: SnowflakeEmulator | None, **options: Any) -> Any:
+    async def connect_one(emulator: SnowflakeEmulator | None, **options: Any) -> Any:
         if "password" not in options and "authenticator" not in options:
-            options.setdefault("private_key", der(keys.ec))
-        if endpoint is not None:
-            options = {"port": endpoint.port, "custom_root_store_path": str(endpoint.certificate.ca), **options}
+            options.setdefault("private_key", private_der(keys.ec))
+        if emulator is not None:
+            options = {"port": emulator.port, "custom_root_store_path": str(emulator.certificate.ca), **options}
         connection = await snowflake.connector.aio.connect(
             **{
                 "account": "FREEHOLD-DEVSTACK",
@@ -145,7 +145,7 @@ async def connect(keys: Keys) -> AsyncIterator[Connect]:
         await connection.close()
 
 
-async def rows(connection: Any, sql: str, **options: Any) -> list[tuple[Any, ...]]:
+async def fetch_rows(connection: Any, sql: str, **options: Any) -> list[tuple[Any, ...]]:
     """Execute a statement on a new cursor and return all rows."""
     cursor = connection.cursor()
     await cursor.execute(sql, **options)
@@ -155,31 +155,31 @@ async def rows(connection: Any, sql: str, **options: Any) -> list[tuple[Any, ...
 async def error_number(connection: Any, sql: str, **options: Any) -> int | None:
     """Execute a statement that must fail and return its error number."""
     with pytest.raises(DatabaseError) as caught:
-        await rows(connection, sql, **options)
+        await fetch_rows(connection, sql, **options)
     return caught.value.errno
 
 
-async def refused(connect: Connect, endpoint: SnowflakeEmulator, **options: Any) -> int | None:
+async def login_error_number(connect: Connect, emulator: SnowflakeEmulator, **options: Any) -> int | None:
     """Attempt a login that must fail and return its error number."""
     with pytest.raises(DatabaseError) as caught:
-        await connect(endpoint, **options)
+        await connect(emulator, **options)
     return caught.value.errno
 
 
 @asynccontextmanager
-async def http_client(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
+async def http_client(emulator: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     """Open a raw HTTP client, to inspect responses that the driver hides."""
-    connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=endpoint.certificate.ca))
-    async with aiohttp.ClientSession(f"https://127.0.0.1:{endpoint.port}", connector=connector) as http:
+    connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=emulator.certificate.ca))
+    async with aiohttp.ClientSession(f"https://127.0.0.1:{emulator.port}", connector=connector) as http:
         yield http
 
 
 async def log_in(
-    http: aiohttp.ClientSession, *, account: str = "FREEHOLD-DEVSTACK", user: str = "OPERATOR", **named: str
+    http: aiohttp.ClientSession, *, account: str = "FREEHOLD-DEVSTACK", user: str = "OPERATOR", **query: str
 ) -> dict[str, Any]:
     """Log in without the driver and return the response's data. `query` holds the URL's query parameters."""
     body = {"data": {"ACCOUNT_NAME": account, "LOGIN_NAME": user, "PASSWORD": "correct horse"}}
-    async with http.post("/session/v1/login-request", json=body, params=named) as response:
+    async with http.post("/session/v1/login-request", json=body, params=query) as response:
         data: dict[str, Any] = (await response.json())["data"]
         return data
 

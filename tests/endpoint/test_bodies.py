@@ -9,7 +9,7 @@ from freehold_devstack.snowflake.parser import Name
 
 
 def outputs(**types: str) -> list[OutputColumn]:
-    return [OutputColumn(name, data_type(written)) for name, written in types.items()]
+    return [OutputColumn(name, data_type(type_name)) for name, type_name in types.items()]
 
 
 RELATIONS: Relations = {
@@ -19,13 +19,13 @@ RELATIONS: Relations = {
 }
 
 
-def described(query: str) -> list[tuple[str, str]]:
+def output_columns(query: str) -> list[tuple[str, str]]:
     return [(out.name, str(out.type)) for out in parse_query(query).outputs(RELATIONS, ("D", "S"))]
 
 
-def number(query: str) -> int:
+def error_number(query: str) -> int:
     with pytest.raises(SqlError) as caught:
-        described(query)
+        output_columns(query)
     return caught.value.number
 
 
@@ -48,22 +48,25 @@ def test_query_lists_the_tables_it_reads(query: str) -> None:
 
 
 def test_output_columns_have_names_and_types() -> None:
-    assert described("SELECT * FROM t") == [
+    assert output_columns("SELECT * FROM t") == [
         ("A", "NUMBER(10,2)"), ("B", "VARCHAR(3)"), ("V", "VARIANT"), ("b c", "DATE")
     ]  # fmt: skip
-    assert described('SELECT x.a AS "Low", b::INT AS i FROM t x') == [("Low", "NUMBER(10,2)"), ("I", "NUMBER(38,0)")]
-    assert described('SELECT "a" FROM "lower"."t"') == [("a", "TIME(3)")]
-    assert described("SELECT 12.50 AS n, 'abc' AS s, TRUE AS b") == [
+    assert output_columns('SELECT x.a AS "Low", b::INT AS i FROM t x') == [
+        ("Low", "NUMBER(10,2)"),
+        ("I", "NUMBER(38,0)"),
+    ]
+    assert output_columns('SELECT "a" FROM "lower"."t"') == [("a", "TIME(3)")]
+    assert output_columns("SELECT 12.50 AS n, 'abc' AS s, TRUE AS b") == [
         ("N", "NUMBER(4,2)"), ("S", "VARCHAR(3)"), ("B", "BOOLEAN")
     ]  # fmt: skip
 
 
 def test_expression_without_alias_yields_unnamed_column() -> None:
-    assert described("SELECT a, a + 1 FROM t") == [("A", "NUMBER(10,2)"), ("", "NUMBER(10,2)")]
-    assert described("SELECT a::VARCHAR FROM t") == [("", "VARCHAR(16777216)")]
+    assert output_columns("SELECT a, a + 1 FROM t") == [("A", "NUMBER(10,2)"), ("", "NUMBER(10,2)")]
+    assert output_columns("SELECT a::VARCHAR FROM t") == [("", "VARCHAR(16777216)")]
 
 
-REFUSED_QUERIES = {
+INVALID_QUERIES = {
     "": 1003,
     "SELEC 1": 1003,
     "SELECT a FROM": 1003,
@@ -110,9 +113,9 @@ REFUSED_QUERIES = {
 }
 
 
-@pytest.mark.parametrize("query", REFUSED_QUERIES)
+@pytest.mark.parametrize("query", INVALID_QUERIES)
 def test_invalid_query_is_rejected(query: str) -> None:
-    assert number(query) == REFUSED_QUERIES[query]
+    assert error_number(query) == INVALID_QUERIES[query]
 
 
 GROUPED_QUERIES = [
@@ -132,7 +135,7 @@ GROUPED_QUERIES = [
 
 @pytest.mark.parametrize("query", GROUPED_QUERIES)
 def test_valid_grouping_and_aggregation_are_accepted(query: str) -> None:
-    assert described(query)
+    assert output_columns(query)
 
 
 def test_other_statements_are_rejected_without_logging(caplog: pytest.LogCaptureFixture) -> None:
@@ -194,7 +197,7 @@ def test_invalid_expression_is_rejected(text: str) -> None:
 
 
 def test_column_in_several_tables_is_ambiguous() -> None:
-    assert number("SELECT a FROM t, u") == 2028
+    assert error_number("SELECT a FROM t, u") == 2028
 
 
 @pytest.mark.parametrize("text", ["RANDOM()", "CURRENT_DATE", "UUID_STRING()", "a > CURRENT_TIMESTAMP()"])

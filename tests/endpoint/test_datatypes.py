@@ -5,7 +5,7 @@ import pytest
 from freehold_devstack.snowflake.datatypes import check_type_change, data_type
 from freehold_devstack.snowflake.errors import SqlError
 
-PRINTED = {
+CANONICAL_FORMS = {
     "NUMBER": "NUMBER(38,0)",
     "number(10)": "NUMBER(10,0)",
     "decimal(10, 2)": "NUMBER(10,2)",
@@ -69,7 +69,7 @@ PRINTED = {
     "MAP(VARCHAR, MAP(INT, FLOAT NOT NULL))": "MAP(VARCHAR(16777216), MAP(NUMBER(38,0), FLOAT NOT NULL))",
 }
 
-REFUSED = {
+INVALID_TYPES = {
     "VARAINT": 2040,
     "BOOL": 2040,
     "BLOB": 2040,
@@ -125,17 +125,17 @@ CHANGES = {
 }
 
 
-@pytest.mark.parametrize("written", PRINTED)
-def test_type_is_printed_in_canonical_form(written: str) -> None:
-    assert str(data_type(written)) == PRINTED[written]
-    assert str(data_type(PRINTED[written])) == PRINTED[written]
+@pytest.mark.parametrize("type_name", CANONICAL_FORMS)
+def test_type_is_printed_in_canonical_form(type_name: str) -> None:
+    assert str(data_type(type_name)) == CANONICAL_FORMS[type_name]
+    assert str(data_type(CANONICAL_FORMS[type_name])) == CANONICAL_FORMS[type_name]
 
 
-@pytest.mark.parametrize("written", REFUSED)
-def test_invalid_type_is_rejected(written: str) -> None:
+@pytest.mark.parametrize("type_name", INVALID_TYPES)
+def test_invalid_type_is_rejected(type_name: str) -> None:
     with pytest.raises(SqlError) as caught:
-        data_type(written)
-    assert caught.value.number == REFUSED[written]
+        data_type(type_name)
+    assert caught.value.number == INVALID_TYPES[type_name]
 
 
 @pytest.mark.parametrize(("old", "new"), CHANGES)
@@ -155,6 +155,6 @@ def test_default_length_is_distinguished_from_explicit_length() -> None:
     assert data_type("VARCHAR") == data_type("VARCHAR(16777216)")
 
 
-@pytest.mark.parametrize(("written", "bare"), [("NUMBER(3,1)", "NUMBER"), ("VECTOR(INT, 3)", "VECTOR(INT, 3)")])
-def test_signatures_print_types_without_arguments(written: str, bare: str) -> None:
-    assert data_type(written).bare == bare
+@pytest.mark.parametrize(("type_name", "bare"), [("NUMBER(3,1)", "NUMBER"), ("VECTOR(INT, 3)", "VECTOR(INT, 3)")])
+def test_signatures_print_types_without_arguments(type_name: str, bare: str) -> None:
+    assert data_type(type_name).bare == bare

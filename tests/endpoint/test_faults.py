@@ -13,93 +13,93 @@ from snowflake.connector.errors import DatabaseError, Error
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.seed import Seed
-from tests.endpoint.conftest import Connect, Start, error_number, http_client, refused, rows
+from tests.endpoint.conftest import Connect, StartEmulator, error_number, fetch_rows, http_client, login_error_number
 
 
-async def test_injected_error_fails_only_the_matching_statement(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="create database", action="error", number=603, sqlstate="XX000", message="boom"))
-    await rows(connection, "SHOW DATABASES")
+async def test_injected_error_fails_only_the_matching_statement(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="create database", action="error", number=603, sqlstate="XX000", message="boom"))
+    await fetch_rows(connection, "SHOW DATABASES")
     with pytest.raises(DatabaseError) as caught:
-        await rows(connection, "CREATE DATABASE d")
+        await fetch_rows(connection, "CREATE DATABASE d")
     assert (caught.value.errno, caught.value.sqlstate) == (603, "XX000")
-    assert await rows(connection, "SHOW DATABASES") == []
-    await rows(connection, "CREATE DATABASE d")
+    assert await fetch_rows(connection, "SHOW DATABASES") == []
+    await fetch_rows(connection, "CREATE DATABASE d")
 
 
-async def test_fault_honors_skip_and_times(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="SELECT", action="error", skip=1, times=2, number=604))
+async def test_fault_honors_skip_and_times(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="SELECT", action="error", skip=1, times=2, number=604))
     outcomes = []
     for _ in range(4):
         try:
-            await rows(connection, "SELECT 1")
+            await fetch_rows(connection, "SELECT 1")
             outcomes.append("ok")
         except DatabaseError:
             outcomes.append("error")
     assert outcomes == ["ok", "error", "error", "ok"]
 
 
-async def test_connection_dropped_before_execution_has_no_effect(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-before", times=20))
+async def test_connection_dropped_before_execution_has_no_effect(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="drop-before", times=20))
     with pytest.raises(Error):
-        await rows(connection, "CREATE DATABASE d")
-    assert endpoint.journal.statements("CREATE DATABASE") == []
+        await fetch_rows(connection, "CREATE DATABASE d")
+    assert emulator.journal.statements("CREATE DATABASE") == []
 
 
 async def test_connection_dropped_after_execution_keeps_the_effect(
-    endpoint: SnowflakeEmulator, connect: Connect
+    emulator: SnowflakeEmulator, connect: Connect
 ) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-after", times=20))
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="drop-after", times=20))
     with pytest.raises(Error):
-        await rows(connection, "CREATE DATABASE d")
-    assert [entry.outcome for entry in endpoint.journal.statements("CREATE DATABASE")] == ["ok"]
+        await fetch_rows(connection, "CREATE DATABASE d")
+    assert [entry.outcome for entry in emulator.journal.statements("CREATE DATABASE")] == ["ok"]
 
 
-async def test_retried_request_returns_the_first_result(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint, retry_max_attempts=6)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-after"))
-    assert await rows(connection, "CREATE DATABASE d") == [("Database D successfully created.",)]
-    assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
+async def test_retried_request_returns_the_first_result(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator, retry_max_attempts=6)
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="drop-after"))
+    assert await fetch_rows(connection, "CREATE DATABASE d") == [("Database D successfully created.",)]
+    assert len(emulator.journal.statements("CREATE DATABASE")) == 1
 
 
 async def test_journal_filters_statements_by_text_sequence_and_outcome(
-    endpoint: SnowflakeEmulator, connect: Connect
+    emulator: SnowflakeEmulator, connect: Connect
 ) -> None:
-    connection = await connect(endpoint)
-    await rows(connection, "CREATE DATABASE d")
-    seen = endpoint.journal.next_sequence - 1
+    connection = await connect(emulator)
+    await fetch_rows(connection, "CREATE DATABASE d")
+    sequence = emulator.journal.next_sequence - 1
     with pytest.raises(DatabaseError):
-        await rows(connection, "CREATE DATABASE d")
-    journal = endpoint.journal
+        await fetch_rows(connection, "CREATE DATABASE d")
+    journal = emulator.journal
     assert [entry.outcome for entry in journal.statements("^create database")] == ["ok", "002002"]
-    assert [entry.outcome for entry in journal.statements(since=seen)] == ["002002"]
+    assert [entry.outcome for entry in journal.statements(since=sequence)] == ["002002"]
     assert [entry.text for entry in journal.statements(outcome="002002")] == ["CREATE DATABASE d"]
     [entry] = journal.statements(outcome="002002")
     assert (entry.account, entry.user, entry.role) == ("DEVSTACK", "OPERATOR", "OPERATOR")
     assert entry.request_id
 
 
-async def test_journal_wait_times_out(endpoint: SnowflakeEmulator) -> None:
+async def test_journal_wait_times_out(emulator: SnowflakeEmulator) -> None:
     with pytest.raises(TimeoutError):
-        await endpoint.journal.wait_for(lambda _: False, seconds=0.01)
+        await emulator.journal.wait_for(lambda _: False, seconds=0.01)
 
 
 # --- Control API ---
 
 
 @asynccontextmanager
-async def admin_of(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
-    async with http_client(endpoint) as session:
-        session.headers["Authorization"] = f"Bearer {endpoint.control_token}"
+async def admin_client(emulator: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
+    async with http_client(emulator) as session:
+        session.headers["Authorization"] = f"Bearer {emulator.control_token}"
         yield session
 
 
 @pytest.fixture
-async def admin(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
-    async with admin_of(endpoint) as session:
+async def admin(emulator: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
+    async with admin_client(emulator) as session:
         yield session
 
 
@@ -142,35 +142,35 @@ async def test_invalid_journal_sequence_is_rejected(admin: aiohttp.ClientSession
 
 
 @pytest.mark.parametrize("authorization", ["", "Bearer guess", "Bearer gu\xe9ss"])
-async def test_control_api_requires_token(endpoint: SnowflakeEmulator, authorization: str) -> None:
+async def test_control_api_requires_token(emulator: SnowflakeEmulator, authorization: str) -> None:
     async with (
-        http_client(endpoint) as http,
+        http_client(emulator) as http,
         http.get("/devstack/journal", headers={"Authorization": authorization}) as response,
     ):
         assert response.status == 401
 
 
 async def test_faults_are_added_and_cleared_over_http(
-    admin: aiohttp.ClientSession, endpoint: SnowflakeEmulator, connect: Connect
+    admin: aiohttp.ClientSession, emulator: SnowflakeEmulator, connect: Connect
 ) -> None:
-    connection = await connect(endpoint)
+    connection = await connect(emulator)
     async with admin.post("/devstack/faults", json={"action": "error", "times": 5}) as response:
         assert response.status == 200
     with pytest.raises(DatabaseError) as caught:
-        await rows(connection, "SELECT 1")
+        await fetch_rows(connection, "SELECT 1")
     assert caught.value.errno == 999999
     async with admin.delete("/devstack/faults") as response:
         assert response.status == 200
-    assert await rows(connection, "SELECT 1") == [(1,)]
+    assert await fetch_rows(connection, "SELECT 1") == [(1,)]
 
 
-async def test_hanging_statement_is_canceled_on_shutdown(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(action="hang"))
-    statement = asyncio.create_task(rows(connection, "SELECT 1"))
-    await endpoint.journal.wait_for(lambda journal: bool(journal.statements("SELECT")))
-    await endpoint.__aexit__(None, None, None)
-    assert endpoint.journal.statements("SELECT")[-1].outcome == "000604"
+async def test_hanging_statement_is_canceled_on_shutdown(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(action="hang"))
+    statement = asyncio.create_task(fetch_rows(connection, "SELECT 1"))
+    await emulator.journal.wait_for(lambda journal: bool(journal.statements("SELECT")))
+    await emulator.__aexit__(None, None, None)
+    assert emulator.journal.statements("SELECT")[-1].outcome == "000604"
     statement.cancel()
     with pytest.raises((asyncio.CancelledError, Error)):
         await statement
@@ -179,47 +179,47 @@ async def test_hanging_statement_is_canceled_on_shutdown(endpoint: SnowflakeEmul
 # --- Connection faults ---
 
 
-async def test_statement_completes_after_connection_is_dropped(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-during", seconds=0.1))
+async def test_statement_completes_after_connection_is_dropped(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="drop-during", seconds=0.1))
     with pytest.raises(Error):
-        await rows(connection, "CREATE DATABASE d")
-    await endpoint.journal.wait_for(lambda journal: bool(journal.statements("CREATE", outcome="ok")))
-    assert await rows(connection, "SHOW DATABASES") != []
+        await fetch_rows(connection, "CREATE DATABASE d")
+    await emulator.journal.wait_for(lambda journal: bool(journal.statements("CREATE", outcome="ok")))
+    assert await fetch_rows(connection, "SHOW DATABASES") != []
 
 
 @pytest.mark.parametrize("status", [429, 503])
-async def test_driver_retries_injected_http_status(endpoint: SnowflakeEmulator, connect: Connect, status: int) -> None:
-    connection = await connect(endpoint, retry_max_attempts=6)
-    endpoint.faults.add(
+async def test_driver_retries_injected_http_status(emulator: SnowflakeEmulator, connect: Connect, status: int) -> None:
+    connection = await connect(emulator, retry_max_attempts=6)
+    emulator.faults.add(
         Fault.model_validate({"match": "CREATE", "action": "http", "status": status, "times": 2, "retry_after": 0})
     )
-    await rows(connection, "CREATE DATABASE d")
-    assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
+    await fetch_rows(connection, "CREATE DATABASE d")
+    assert len(emulator.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_injected_http_status_sets_retry_after(endpoint: SnowflakeEmulator) -> None:
-    endpoint.faults.add(Fault(match="^LOGIN", action="http", status=429, retry_after=7))
+async def test_injected_http_status_sets_retry_after(emulator: SnowflakeEmulator) -> None:
+    emulator.faults.add(Fault(match="^LOGIN", action="http", status=429, retry_after=7))
     async with (
-        http_client(endpoint) as http,
+        http_client(emulator) as http,
         http.post("/session/v1/login-request", json={"data": {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK"}}) as response,
     ):
         assert (response.status, response.headers["Retry-After"]) == (429, "7")
 
 
-async def test_driver_renews_token_expired_by_fault(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="expire-token"))
-    await rows(connection, "CREATE DATABASE d")
-    assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
+async def test_driver_renews_token_expired_by_fault(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="expire-token"))
+    await fetch_rows(connection, "CREATE DATABASE d")
+    assert len(emulator.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_fault_ends_the_session(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="SELECT", action="lose-session"))
+async def test_fault_ends_the_session(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="SELECT", action="lose-session"))
     assert await error_number(connection, "SELECT 1") == 390111
     assert await error_number(connection, "SELECT 2") == 390111
-    await connect(endpoint)
+    await connect(emulator)
 
 
 # --- Fault scope and timing ---
@@ -236,32 +236,32 @@ async def test_fault_ends_the_session(endpoint: SnowflakeEmulator, connect: Conn
     ],
 )
 async def test_fault_can_be_limited_to_account_user_or_role(
-    endpoint: SnowflakeEmulator, connect: Connect, limits: dict[str, str], number: int | None
+    emulator: SnowflakeEmulator, connect: Connect, limits: dict[str, str], number: int | None
 ) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault.model_validate({"match": "SELECT", "action": "error", "number": 603, **limits}))
+    connection = await connect(emulator)
+    emulator.faults.add(Fault.model_validate({"match": "SELECT", "action": "error", "number": 603, **limits}))
     if number is None:
-        assert await rows(connection, "SELECT 1") == [(1,)]
+        assert await fetch_rows(connection, "SELECT 1") == [(1,)]
     else:
         assert await error_number(connection, "SELECT 1") == number
 
 
-async def test_unlimited_fault_applies_until_cleared(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    endpoint.faults.add(Fault(match="^SHOW", action="error", times=None, number=603))
+async def test_unlimited_fault_applies_until_cleared(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    emulator.faults.add(Fault(match="^SHOW", action="error", times=None, number=603))
     for _ in range(3):
         assert await error_number(connection, "SHOW DATABASES") == 603
-    endpoint.faults.clear()
-    await rows(connection, "SHOW DATABASES")
+    emulator.faults.clear()
+    await fetch_rows(connection, "SHOW DATABASES")
 
 
-def latencies(**facts: Any) -> list[float]:
-    fault = Fault.model_validate({"action": "delay", **facts})
+def latencies(**fields: Any) -> list[float]:
+    fault = Fault.model_validate({"action": "delay", **fields})
     return [fault.next_delay() for _ in range(2000)]
 
 
 @pytest.mark.parametrize(
-    ("facts", "least", "median", "most"),
+    ("fields", "minimum", "median", "maximum"),
     [
         ({"seconds": 2}, 2, 2, 2),
         ({"distribution": "uniform", "seconds": 2, "spread": 1}, 1, 2, 3),
@@ -269,57 +269,59 @@ def latencies(**facts: Any) -> list[float]:
         ({"distribution": "lognormal", "seconds": 2, "spread": 0.5}, 0, 2, 40),
     ],
 )
-def test_delays_follow_their_distribution(facts: dict[str, Any], least: float, median: float, most: float) -> None:
-    drawn = latencies(**facts)
-    assert least <= min(drawn) <= max(drawn) <= most
-    assert statistics.median(drawn) == pytest.approx(median, rel=0.1)
+def test_delays_follow_their_distribution(
+    fields: dict[str, Any], minimum: float, median: float, maximum: float
+) -> None:
+    samples = latencies(**fields)
+    assert minimum <= min(samples) <= max(samples) <= maximum
+    assert statistics.median(samples) == pytest.approx(median, rel=0.1)
 
 
 def test_delays_are_deterministic_for_a_seed() -> None:
-    facts = {"distribution": "exponential", "seconds": 1}
-    assert latencies(**facts, seed=1) == latencies(**facts, seed=1) != latencies(**facts, seed=2)
+    fields = {"distribution": "exponential", "seconds": 1}
+    assert latencies(**fields, seed=1) == latencies(**fields, seed=1) != latencies(**fields, seed=2)
 
 
 @pytest.mark.parametrize(
-    "facts", [{"action": "error", "seconds": 1}, {"action": "hang", "number": 1}, {"action": "delay", "status": 503}]
+    "fields", [{"action": "error", "seconds": 1}, {"action": "hang", "number": 1}, {"action": "delay", "status": 503}]
 )
-def test_fault_with_inapplicable_field_is_rejected(facts: dict[str, Any]) -> None:
+def test_fault_with_inapplicable_field_is_rejected(fields: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="without effect"):
-        Fault.model_validate(facts)
+        Fault.model_validate(fields)
 
 
 # --- Account-wide faults ---
 
 
-async def test_frozen_account_does_not_respond_until_thawed(start: Start, seed: Seed, connect: Connect) -> None:
+async def test_frozen_account_does_not_respond_until_thawed(start: StartEmulator, seed: Seed, connect: Connect) -> None:
     second = seed.accounts[0].model_copy(update={"name": "SECOND", "locator": "FH00002"})
-    endpoint = await start()
-    endpoint.add_account(second)
-    connection = await connect(endpoint)
-    async with admin_of(endpoint) as admin:
+    emulator = await start()
+    emulator.add_account(second)
+    connection = await connect(emulator)
+    async with admin_client(emulator) as admin:
         assert (await admin.put("/devstack/frozen/NO_SUCH")).status == 400
         assert (await admin.put("/devstack/frozen/DEVSTACK")).status == 200
-        statement = asyncio.create_task(rows(connection, "SELECT 1"))
-        other = await connect(endpoint, account="FREEHOLD-SECOND")
-        assert await rows(other, "SELECT 2") == [(2,)]
+        statement = asyncio.create_task(fetch_rows(connection, "SELECT 1"))
+        other = await connect(emulator, account="FREEHOLD-SECOND")
+        assert await fetch_rows(other, "SELECT 2") == [(2,)]
         assert not statement.done()
-        assert [entry.text for entry in endpoint.journal.statements()] == ["SELECT 2"]
+        assert [entry.text for entry in emulator.journal.statements()] == ["SELECT 2"]
         assert (await admin.delete("/devstack/frozen/DEVSTACK")).status == 200
     assert await statement == [(1,)]
 
 
-async def test_duplicate_account_is_rejected(endpoint: SnowflakeEmulator, seed: Seed) -> None:
+async def test_duplicate_account_is_rejected(emulator: SnowflakeEmulator, seed: Seed) -> None:
     with pytest.raises(ValueError, match="DEVSTACK"):
-        endpoint.add_account(seed.accounts[0])
+        emulator.add_account(seed.accounts[0])
 
 
 @pytest.mark.parametrize(("skew", "cause"), [(-90, "future"), (3700, "expired")])
 async def test_clock_skew_rejects_valid_tokens(
-    endpoint: SnowflakeEmulator, connect: Connect, admin: aiohttp.ClientSession, skew: float, cause: str
+    emulator: SnowflakeEmulator, connect: Connect, admin: aiohttp.ClientSession, skew: float, cause: str
 ) -> None:
     async with admin.put("/devstack/clock", json={"skew": skew}) as response:
         assert response.status == 200
-    assert await refused(connect, endpoint) == 390144
-    assert cause in endpoint.journal.since()[-1].detail
-    endpoint.clock.skew = 0
-    await connect(endpoint)
+    assert await login_error_number(connect, emulator) == 390144
+    assert cause in emulator.journal.since()[-1].detail
+    emulator.clock.skew = 0
+    await connect(emulator)

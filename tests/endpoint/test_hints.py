@@ -4,34 +4,34 @@ import pytest
 
 from freehold_devstack.snowflake.hints import PrivilegeHints
 
-OF_DATABASES = "USAGE or any other privilege granted on DATABASE N"
-OF_TABLES = "at least one privilege granted on TABLE N"
-OF_POLICIES = "at least one privilege granted on POLICY N"
-OF_STAGES = "at least one privilege granted on STAGE N"
+DATABASE_HINT = "USAGE or any other privilege granted on DATABASE N"
+TABLE_HINT = "at least one privilege granted on TABLE N"
+POLICY_HINT = "at least one privilege granted on POLICY N"
+STAGE_HINT = "at least one privilege granted on STAGE N"
 
 
 @pytest.mark.parametrize(
     ("kind", "needs"),
     [
-        ("DATABASE", OF_DATABASES),
-        ("APPLICATION", OF_DATABASES),
-        ("APPLICATION PACKAGE", OF_DATABASES),
+        ("DATABASE", DATABASE_HINT),
+        ("APPLICATION", DATABASE_HINT),
+        ("APPLICATION PACKAGE", DATABASE_HINT),
         ("SCHEMA", "USAGE or any other privilege granted on SCHEMA N"),
-        ("OBJECT", OF_TABLES),
-        ("TABLE", OF_TABLES),
-        ("VIEW", OF_TABLES),
-        ("DYNAMIC TABLE", OF_TABLES),
-        ("MATERIALIZED VIEW", OF_TABLES),
-        ("EXTERNAL TABLE", OF_TABLES),
-        ("EVENT TABLE", OF_TABLES),
-        ("ICEBERG TABLE", OF_TABLES),
-        ("MASKING POLICY", OF_POLICIES),
-        ("ROW ACCESS POLICY", OF_POLICIES),
-        ("NETWORK POLICY", OF_POLICIES),
-        ("STAGE", OF_STAGES),
-        ("IMAGE REPOSITORY", OF_STAGES),
-        ("ARTIFACT REPOSITORY", OF_STAGES),
-        ("GIT REPOSITORY", OF_STAGES),
+        ("OBJECT", TABLE_HINT),
+        ("TABLE", TABLE_HINT),
+        ("VIEW", TABLE_HINT),
+        ("DYNAMIC TABLE", TABLE_HINT),
+        ("MATERIALIZED VIEW", TABLE_HINT),
+        ("EXTERNAL TABLE", TABLE_HINT),
+        ("EVENT TABLE", TABLE_HINT),
+        ("ICEBERG TABLE", TABLE_HINT),
+        ("MASKING POLICY", POLICY_HINT),
+        ("ROW ACCESS POLICY", POLICY_HINT),
+        ("NETWORK POLICY", POLICY_HINT),
+        ("STAGE", STAGE_HINT),
+        ("IMAGE REPOSITORY", STAGE_HINT),
+        ("ARTIFACT REPOSITORY", STAGE_HINT),
+        ("GIT REPOSITORY", STAGE_HINT),
         ("ROLE", "at least one privilege granted on ROLE N"),
         ("DATABASE ROLE", "at least one privilege granted on ROLE N"),
         ("EXTERNAL VOLUME", "at least one privilege granted on VOLUME N"),

@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.queries import QueryRequest
 from freehold_devstack.snowflake.seed import Seed
 from freehold_devstack.snowflake.sessions import Session, SessionStore
 from freehold_devstack.snowflake.statements import MAX_REQUEST_LENGTH
-from tests.endpoint.conftest import Clock, http_client, log_in
+from tests.endpoint.conftest import ManualClock, http_client, log_in
 
 MASTER_VALIDITY = 14400
 PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'f'"
@@ -27,20 +27,20 @@ PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.1
 
 
 @pytest.fixture
-async def http(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
+async def http(emulator: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     """A logged-in raw HTTP client."""
-    async with http_client(endpoint) as client:
+    async with http_client(emulator) as client:
         client.headers["Authorization"] = f'Snowflake Token="{(await log_in(client))["token"]}"'
         yield client
 
 
-async def answer(http: aiohttp.ClientSession, path: str, body: bytes, **headers: str) -> tuple[int, str | None]:
+async def post_body(http: aiohttp.ClientSession, path: str, body: bytes, **headers: str) -> tuple[int, str | None]:
     """Post a body and return the HTTP status and the Snowflake error code."""
     async with http.post(path, data=body, headers=headers) as response:
         return response.status, (await response.json())["code"]
 
 
-NO_PAYLOADS = (b"", b"{", b"null", b"[]", b'"text"', b"{}", b"\xff", b'{"a":' * 10_000)
+MALFORMED_BODIES = (b"", b"{", b"null", b"[]", b'"text"', b"{}", b"\xff", b'{"a":' * 10_000)
 
 
 @pytest.mark.parametrize(
@@ -58,14 +58,14 @@ NO_PAYLOADS = (b"", b"{", b"null", b"[]", b'"text"', b"{}", b"\xff", b'{"a":' * 
     ],
 )
 async def test_malformed_request_body_is_rejected(http: aiohttp.ClientSession, path: str, bodies: list[bytes]) -> None:
-    for body in (*NO_PAYLOADS, *bodies):
-        assert await answer(http, path, body) == (200, "390142"), body[:40]
+    for body in (*MALFORMED_BODIES, *bodies):
+        assert await post_body(http, path, body) == (200, "390142"), body[:40]
 
 
 async def test_body_with_wrong_content_encoding_is_rejected(http: aiohttp.ClientSession) -> None:
     path, body = "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}'
-    assert await answer(http, path, gzip.compress(body), **{"Content-Encoding": "gzip"}) == (200, None)
-    assert await answer(http, path, body, **{"Content-Encoding": "gzip"}) == (200, "390142")
+    assert await post_body(http, path, gzip.compress(body), **{"Content-Encoding": "gzip"}) == (200, None)
+    assert await post_body(http, path, body, **{"Content-Encoding": "gzip"}) == (200, "390142")
 
 
 @pytest.mark.parametrize("part", ["W10", "e30", "bnVsbA", "W1tb" * 30_000])
@@ -80,7 +80,7 @@ async def test_malformed_jwt_is_rejected(http: aiohttp.ClientSession, part: str)
 
 
 @pytest.fixture
-def engine(seed: Seed, clock: Clock) -> Engine:
+def engine(seed: Seed, clock: ManualClock) -> Engine:
     engine = Engine(clock=clock)
     engine.add_accounts(*seed.accounts)
     return engine
@@ -94,7 +94,7 @@ def session(engine: Engine) -> Session:
     return session
 
 
-def refusal(engine: Engine, session: Session, sql: str) -> str:
+def error_code(engine: Engine, session: Session, sql: str) -> str:
     """Execute a statement that must fail and return its error code."""
     with pytest.raises(SqlError) as caught:
         engine.run(session, sql)
@@ -119,19 +119,19 @@ def test_deeply_nested_statement_is_rejected_without_side_effects(
 ) -> None:
     before = engine.context(session).catalog.next_id
     nested = sql.format(opening * 3000 + inner + closing * 3000)
-    assert refusal(engine, session, nested) in {"999999", "000002", "001003"}
+    assert error_code(engine, session, nested) in {"999999", "000002", "001003"}
     assert engine.context(session).catalog.next_id == before
     assert engine.journal.since()[-1].outcome is not None
 
 
 def test_statement_over_one_megabyte_is_rejected(engine: Engine, session: Session) -> None:
     longest = "CREATE SCHEMA s COMMENT = ''"
-    assert refusal(engine, session, longest.replace("''", f"'{'x' * MAX_REQUEST_LENGTH}'")) == "999999"
+    assert error_code(engine, session, longest.replace("''", f"'{'x' * MAX_REQUEST_LENGTH}'")) == "999999"
     engine.run(session, longest.replace("''", f"'{'x' * (MAX_REQUEST_LENGTH - len(longest))}'"))
 
 
 def test_integer_beyond_64_bits_is_rejected(engine: Engine, session: Session) -> None:
-    assert refusal(engine, session, f"ALTER WAREHOUSE w SET AUTO_SUSPEND = {2**63}") == "001422"
+    assert error_code(engine, session, f"ALTER WAREHOUSE w SET AUTO_SUSPEND = {2**63}") == "001422"
     engine.run(session, f"ALTER WAREHOUSE w SET AUTO_SUSPEND = {2**63 - 1}")
 
 
@@ -151,20 +151,20 @@ def test_integer_beyond_64_bits_is_rejected(engine: Engine, session: Session) ->
     ],
 )
 def test_number_with_thousands_of_digits_is_rejected(engine: Engine, session: Session, sql: str) -> None:
-    assert refusal(engine, session, sql.format("9" * 5000)) in {"001003", "391525", "999999"}
+    assert error_code(engine, session, sql.format("9" * 5000)) in {"001003", "391525", "999999"}
 
 
 def test_query_with_too_many_tokens_is_rejected(engine: Engine, session: Session) -> None:
     view = "CREATE VIEW v AS SELECT a FROM t WHERE " + "a = 1 AND " * 3000 + "a = 2"
-    assert refusal(engine, session, view) == "999999"
+    assert error_code(engine, session, view) == "999999"
 
 
 def test_deeply_nested_python_body_is_rejected(engine: Engine, session: Session) -> None:
-    assert refusal(engine, session, f"{PYTHON} AS 'def f(): return {'-' * 200_000}1'") == "100357"
+    assert error_code(engine, session, f"{PYTHON} AS 'def f(): return {'-' * 200_000}1'") == "100357"
 
 
 def test_unpaired_surrogate_is_rejected(engine: Engine, session: Session) -> None:
-    assert refusal(engine, session, r"CREATE SCHEMA s COMMENT = '\ud83d'") == "999999"
+    assert error_code(engine, session, r"CREATE SCHEMA s COMMENT = '\ud83d'") == "999999"
     engine.run(session, r"CREATE SCHEMA s COMMENT = '\ud83d\ude00'")
     [schema] = engine.run(session, "SHOW SCHEMAS LIKE 's'").records()
     assert schema["comment"] == "\N{GRINNING FACE}"
@@ -173,11 +173,11 @@ def test_unpaired_surrogate_is_rejected(engine: Engine, session: Session) -> Non
 def test_internal_error_fails_the_query_and_is_logged(
     engine: Engine, session: Session, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    def break_down(*_args: object) -> None:
+    def raise_error(*_args: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("freehold_devstack.snowflake.engine.parse_in_session", break_down)
-    assert refusal(engine, session, "SELECT 1") == "000603"
+    monkeypatch.setattr("freehold_devstack.snowflake.engine.parse_in_session", raise_error)
+    assert error_code(engine, session, "SELECT 1") == "000603"
     assert engine.journal.since()[-1].outcome == "000603"
     assert "ZeroDivisionError" in caplog.text
 
@@ -199,16 +199,16 @@ def test_role_dropped_while_active_has_no_privileges(engine: Engine) -> None:
     active = engine.session_as(role="OTHER")
     engine.run(active, "CREATE DATABASE mine")
     engine.run(admin, "DROP ROLE other")
-    assert refusal(engine, active, "CREATE DATABASE another") == "003001"
-    assert refusal(engine, active, "DROP DATABASE mine") == "002003"
+    assert error_code(engine, active, "CREATE DATABASE another") == "003001"
+    assert error_code(engine, active, "DROP DATABASE mine") == "002003"
     assert engine.run(active, "SHOW DATABASES").rows == []
 
 
 def test_cascading_revoke_removes_circular_grants(engine: Engine, session: Session) -> None:
     engine.run(session, "GRANT USAGE ON DATABASE d TO ROLE other WITH GRANT OPTION")
-    to = "GRANT USAGE ON DATABASE d TO ROLE {} WITH GRANT OPTION"
-    engine.run(engine.session_as(role="OTHER"), to.format("operator"))
-    engine.run(engine.session_as(role="OPERATOR"), to.format("other"))
+    grant_template = "GRANT USAGE ON DATABASE d TO ROLE {} WITH GRANT OPTION"
+    engine.run(engine.session_as(role="OTHER"), grant_template.format("operator"))
+    engine.run(engine.session_as(role="OPERATOR"), grant_template.format("other"))
     engine.run(session, "REVOKE USAGE ON DATABASE d FROM ROLE other CASCADE")
     grants = engine.run(session, "SHOW GRANTS ON DATABASE d").records()
     assert [grant["privilege"] for grant in grants] == ["OWNERSHIP"]
@@ -228,16 +228,16 @@ def test_old_results_are_evicted_above_row_limit(
     assert engine.queries.find_by_request(session, "one") is None
 
 
-def opened(store: SessionStore) -> Iterator[tuple[Session, str]]:
+def open_sessions(store: SessionStore) -> Iterator[tuple[Session, str]]:
     """Yield new sessions with their master tokens."""
     while True:
         session = Session(id=store.next_id(), account="DEVSTACK", user=1, role=1)
         yield session, store.open(session).master
 
 
-def test_abandoned_session_is_eventually_removed(clock: Clock) -> None:
+def test_abandoned_session_is_eventually_removed(clock: ManualClock) -> None:
     store = SessionStore(clock, master_validity=MASTER_VALIDITY)
-    sessions = opened(store)
+    sessions = open_sessions(store)
     (gone, gone_master), (kept, _) = next(sessions), next(sessions)
     clock.now += MASTER_VALIDITY + 1
     with pytest.raises(SqlError, match="expired"):
@@ -255,26 +255,26 @@ def test_abandoned_session_is_eventually_removed(clock: Clock) -> None:
 
 
 async def test_session_closed_while_account_is_frozen_runs_no_statement(
-    endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
+    emulator: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
     async def close() -> Any:
         async with http.post("/session", params={"delete": "true"}) as response:
             return (await response.json())["code"]
 
-    endpoint.faults.freeze("DEVSTACK")
-    answers = [asyncio.create_task(close()) for _ in range(2)]
-    statement = asyncio.create_task(answer(http, "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}'))
-    done, _ = await asyncio.wait({*answers, statement}, timeout=0.1)
+    emulator.faults.freeze("DEVSTACK")
+    closes = [asyncio.create_task(close()) for _ in range(2)]
+    statement = asyncio.create_task(post_body(http, "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}'))
+    done, _ = await asyncio.wait({*closes, statement}, timeout=0.1)
     assert not done
-    endpoint.faults.thaw("DEVSTACK")
-    assert sorted(map(str, await asyncio.gather(*answers))) == ["390111", "None"]
+    emulator.faults.thaw("DEVSTACK")
+    assert sorted(map(str, await asyncio.gather(*closes))) == ["390111", "None"]
     assert await statement == (200, "390111")
 
 
 async def test_combined_faults_do_not_keep_session_alive(
-    endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
+    emulator: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
-    endpoint.faults.add(Fault(match="SELECT", action="lose-session"))
-    endpoint.faults.add(Fault(match="SELECT", action="expire-token"))
-    numbers = [await answer(http, "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}') for _ in range(2)]
-    assert numbers == [(200, "390111"), (200, "390111")]
+    emulator.faults.add(Fault(match="SELECT", action="lose-session"))
+    emulator.faults.add(Fault(match="SELECT", action="expire-token"))
+    responses = [await post_body(http, "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}') for _ in range(2)]
+    assert responses == [(200, "390111"), (200, "390111")]

@@ -8,20 +8,20 @@ from snowflake.connector.errors import DatabaseError
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.redaction import redact
-from tests.endpoint.conftest import Connect, rows
+from tests.endpoint.conftest import Connect, fetch_rows
 
 
-def last_effects(endpoint: SnowflakeEmulator) -> list[str]:
-    return endpoint.effects(endpoint.journal.since()[-1])
+def last_effects(emulator: SnowflakeEmulator) -> list[str]:
+    return emulator.effects(emulator.journal.since()[-1])
 
 
 # --- Entries ---
 
 
-async def test_entry_records_sender_tag_outcome_and_parsed_form(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
-    await rows(connection, "CREATE DATABASE d COMMENT = 'c'", _statement_params={"QUERY_TAG": "t"})
-    [entry] = endpoint.journal.statements("CREATE")
+async def test_entry_records_sender_tag_outcome_and_parsed_form(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
+    await fetch_rows(connection, "CREATE DATABASE d COMMENT = 'c'", _statement_params={"QUERY_TAG": "t"})
+    [entry] = emulator.journal.statements("CREATE")
     assert (entry.account, entry.session, entry.user, entry.role) == (
         "DEVSTACK",
         connection.session_id,
@@ -31,11 +31,11 @@ async def test_entry_records_sender_tag_outcome_and_parsed_form(endpoint: Snowfl
     assert (entry.query_tag, entry.outcome, str(entry.form)) == ("t", "ok", "CREATE DATABASE D")
 
 
-async def test_entry_of_unparsable_statement_has_no_form(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
+async def test_entry_of_unparsable_statement_has_no_form(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
     with pytest.raises(DatabaseError):
-        await rows(connection, "CREATE DATABASE d NO_SUCH")
-    [entry] = endpoint.journal.statements("CREATE")
+        await fetch_rows(connection, "CREATE DATABASE d NO_SUCH")
+    [entry] = emulator.journal.statements("CREATE")
     assert (entry.form, entry.outcome) == (None, "001003")
 
 
@@ -65,30 +65,30 @@ async def test_entry_of_unparsable_statement_has_no_form(endpoint: SnowflakeEmul
     ],
 )
 def test_effects_describe_changes_of_statement(
-    endpoint: SnowflakeEmulator, before: tuple[str, ...], sql: str, effects: list[str]
+    emulator: SnowflakeEmulator, before: tuple[str, ...], sql: str, effects: list[str]
 ) -> None:
     for statement in (*before, sql):
-        endpoint.sql(statement, role="USERADMIN")
-    assert last_effects(endpoint) == effects
+        emulator.sql(statement, role="USERADMIN")
+    assert last_effects(emulator) == effects
 
 
-def test_undrop_is_recorded_as_effect(endpoint: SnowflakeEmulator) -> None:
+def test_undrop_is_recorded_as_effect(emulator: SnowflakeEmulator) -> None:
     for statement in ("CREATE DATABASE d", "CREATE SCHEMA d.s", "DROP SCHEMA d.s", "UNDROP SCHEMA d.s"):
-        endpoint.sql(statement, role="SYSADMIN")
-    assert last_effects(endpoint) == ["undrop SCHEMA D.S"]
+        emulator.sql(statement, role="SYSADMIN")
+    assert last_effects(emulator) == ["undrop SCHEMA D.S"]
 
 
-def test_failed_statement_has_no_effects(endpoint: SnowflakeEmulator) -> None:
+def test_failed_statement_has_no_effects(emulator: SnowflakeEmulator) -> None:
     with pytest.raises(SqlError):
-        endpoint.sql("DROP ROLE nope", role="USERADMIN")
-    assert last_effects(endpoint) == []
+        emulator.sql("DROP ROLE nope", role="USERADMIN")
+    assert last_effects(emulator) == []
 
 
 # --- Redaction ---
 
 
 @pytest.mark.parametrize(
-    ("sql", "shown"),
+    ("sql", "redacted"),
     [
         ("CREATE USER u PASSWORD = 'it''s' TYPE = PERSON", "CREATE USER u PASSWORD = '***' TYPE = PERSON"),
         ("ALTER USER u SET password='x\\'y'", "ALTER USER u SET password='***'"),
@@ -107,57 +107,59 @@ def test_failed_statement_has_no_effects(endpoint: SnowflakeEmulator) -> None:
         ("CREATE ROLE r COMMENT = 'no PASSWORD here'", "CREATE ROLE r COMMENT = 'no PASSWORD here'"),
     ],
 )
-def test_secret_values_are_redacted(sql: str, shown: str) -> None:
-    assert redact(sql) == shown
+def test_secret_values_are_redacted(sql: str, redacted: str) -> None:
+    assert redact(sql) == redacted
 
 
-async def test_journal_contains_no_secrets(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    connection = await connect(endpoint)
+async def test_journal_contains_no_secrets(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    connection = await connect(emulator)
     with pytest.raises(DatabaseError):
-        await rows(connection, "ALTER USER nobody SET PASSWORD = 'swordfish'")
-    assert "swordfish" not in repr(endpoint.journal.since())
+        await fetch_rows(connection, "ALTER USER nobody SET PASSWORD = 'swordfish'")
+    assert "swordfish" not in repr(emulator.journal.since())
 
 
 # --- Assertion helpers ---
 
 
-def run(endpoint: SnowflakeEmulator, *statements: str) -> None:
+def run_ignoring_errors(emulator: SnowflakeEmulator, *statements: str) -> None:
     for statement in statements:
         try:
-            endpoint.sql(statement, role="USERADMIN")
+            emulator.sql(statement, role="USERADMIN")
         except SqlError:
             continue
 
 
-def test_forbidden_verb_is_detected_regardless_of_outcome(endpoint: SnowflakeEmulator) -> None:
-    run(endpoint, "CREATE ROLE a COMMENT = 'DROP'", "DROP DATABASE d", "drop  role NO_SUCH_THING PLEASE")
-    endpoint.journal.assert_none("DROP", "WAREHOUSE")
-    endpoint.journal.assert_none("UNDROP")
-    endpoint.journal.assert_none("DROP", since=3)
+def test_forbidden_verb_is_detected_regardless_of_outcome(emulator: SnowflakeEmulator) -> None:
+    run_ignoring_errors(
+        emulator, "CREATE ROLE a COMMENT = 'DROP'", "DROP DATABASE d", "drop  role NO_SUCH_THING PLEASE"
+    )
+    emulator.journal.assert_none("DROP", "WAREHOUSE")
+    emulator.journal.assert_none("UNDROP")
+    emulator.journal.assert_none("DROP", since=3)
     with pytest.raises(AssertionError, match=r"no DROP, but there were:\n#2 .*DROP DATABASE d \[002003\]\n#3 "):
-        endpoint.journal.assert_none("DROP")
+        emulator.journal.assert_none("DROP")
     with pytest.raises(AssertionError, match="no DROP ROLE, but there were:\n#3 "):
-        endpoint.journal.assert_none("DROP", "ROLE")
+        emulator.journal.assert_none("DROP", "ROLE")
 
 
-def test_duplicate_create_is_detected(endpoint: SnowflakeEmulator) -> None:
-    run(endpoint, "CREATE ROLE a", "CREATE ROLE a", "CREATE ROLE b")
-    endpoint.journal.assert_each_once("CREATE")
-    run(endpoint, "DROP ROLE a", "CREATE ROLE IF NOT EXISTS a")
-    endpoint.journal.assert_each_once("CREATE", "DATABASE")
+def test_duplicate_create_is_detected(emulator: SnowflakeEmulator) -> None:
+    run_ignoring_errors(emulator, "CREATE ROLE a", "CREATE ROLE a", "CREATE ROLE b")
+    emulator.journal.assert_each_once("CREATE")
+    run_ignoring_errors(emulator, "DROP ROLE a", "CREATE ROLE IF NOT EXISTS a")
+    emulator.journal.assert_each_once("CREATE", "DATABASE")
     with pytest.raises(AssertionError, match=r"each CREATE ROLE once, but there were:\n#1 .*\n#5 "):
-        endpoint.journal.assert_each_once("CREATE", "ROLE")
+        emulator.journal.assert_each_once("CREATE", "ROLE")
 
 
-def test_write_is_detected_when_only_reads_are_expected(endpoint: SnowflakeEmulator) -> None:
-    run(endpoint, "CREATE ROLE a")
-    seen = endpoint.journal.next_sequence - 1
-    run(endpoint, "SHOW ROLES", "DESC DATABASE d", "SELECT 1", "USE ROLE public", "SHOW")
-    run(endpoint, "ALTER SESSION SET QUERY_TAG = 't'")
-    endpoint.journal.assert_only_reads(since=seen)
-    acting = "SELECT SYSTEM$ENABLE_BEHAVIOR_CHANGE_BUNDLE('2026_08')::VARCHAR(9)"
-    run(endpoint, acting)
-    with pytest.raises(AssertionError, match=re.escape(acting)):
-        endpoint.journal.assert_only_reads(since=seen)
+def test_write_is_detected_when_only_reads_are_expected(emulator: SnowflakeEmulator) -> None:
+    run_ignoring_errors(emulator, "CREATE ROLE a")
+    sequence = emulator.journal.next_sequence - 1
+    run_ignoring_errors(emulator, "SHOW ROLES", "DESC DATABASE d", "SELECT 1", "USE ROLE public", "SHOW")
+    run_ignoring_errors(emulator, "ALTER SESSION SET QUERY_TAG = 't'")
+    emulator.journal.assert_only_reads(since=sequence)
+    mutating_select = "SELECT SYSTEM$ENABLE_BEHAVIOR_CHANGE_BUNDLE('2026_08')::VARCHAR(9)"
+    run_ignoring_errors(emulator, mutating_select)
+    with pytest.raises(AssertionError, match=re.escape(mutating_select)):
+        emulator.journal.assert_only_reads(since=sequence)
     with pytest.raises(AssertionError, match=r"only reads, but there were:\n#1 .*CREATE ROLE a"):
-        endpoint.journal.assert_only_reads()
+        emulator.journal.assert_only_reads()

@@ -6,7 +6,7 @@ from freehold_devstack.snowflake.listing import compile_like
 
 
 @pytest.mark.parametrize(
-    ("pattern", "fits", "fits_not"),
+    ("pattern", "matching", "not_matching"),
     [
         ("A_C", ("ABC", "a_c"), ("AC", "ABBC")),
         ("A%", ("A", "AB", "a%"), ("BA",)),
@@ -17,10 +17,10 @@ from freehold_devstack.snowflake.listing import compile_like
     ],
 )
 def test_pattern_matches_whole_names_case_insensitively(
-    pattern: str, fits: tuple[str, ...], fits_not: tuple[str, ...]
+    pattern: str, matching: tuple[str, ...], not_matching: tuple[str, ...]
 ) -> None:
     matcher = compile_like(pattern)
-    assert [each for each in (*fits, *fits_not) if matcher.fullmatch(each)] == list(fits)
+    assert [each for each in (*matching, *not_matching) if matcher.fullmatch(each)] == list(matching)
 
 
 def test_many_wildcards_do_not_cause_exponential_backtracking() -> None:

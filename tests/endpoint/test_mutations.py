@@ -18,19 +18,19 @@ from freehold_devstack.snowflake.effects import format_effects
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.statements import execute
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
-from tests.endpoint.bench import Bench, load
-from tests.harness.memory import copied
+from tests.endpoint.bench import CaseRunner, load_cases
+from tests.harness.memory import deep_copy
 
-LEAST_KILLED = 0.95
+MIN_KILL_RATIO = 0.95
 MUTANTS_PER_STATEMENT = 24
 
-_GENERATED = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
+_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 
 
 # --- Mutants ---
 
 
-def _misspelt(token: Token) -> str:
+def _misspell(token: Token) -> str:
     match token.kind:
         case TokenKind.WORD | TokenKind.NUMBER:
             return token.text + token.text[-1]
@@ -44,7 +44,7 @@ def _misspelt(token: Token) -> str:
             return "%" if token.text != "%" else "="
 
 
-def _retyped(token: Token) -> str:
+def _change_token_kind(token: Token) -> str:
     match token.kind:
         case TokenKind.WORD:
             return f"'{token.text}'"
@@ -63,13 +63,13 @@ def _mutants(sql: str) -> Iterator[tuple[str, str]]:
     for index, token in enumerate(tokens):
         yield "drop", " ".join(texts[:index] + texts[index + 1 :])
         yield "duplicate", " ".join(texts[: index + 1] + texts[index:])
-        yield "misspell", " ".join([*texts[:index], _misspelt(token), *texts[index + 1 :]])
-        yield "retype", " ".join([*texts[:index], _retyped(token), *texts[index + 1 :]])
+        yield "misspell", " ".join([*texts[:index], _misspell(token), *texts[index + 1 :]])
+        yield "retype", " ".join([*texts[:index], _change_token_kind(token), *texts[index + 1 :]])
         if index and texts[index] != texts[index - 1]:
             yield "reorder", " ".join([*texts[: index - 1], texts[index], texts[index - 1], *texts[index + 1 :]])
 
 
-def _plain(sql: str) -> str:
+def _normalize_spacing(sql: str) -> str:
     """Return the statement with the same spacing as its mutants."""
     return " ".join(token.text for token in tokenize(sql)[:-1])
 
@@ -77,61 +77,61 @@ def _plain(sql: str) -> str:
 # --- Outcomes ---
 
 
-def _observed(bench: Bench, *statements: str) -> list[object]:
+def _dry_run(runner: CaseRunner, *statements: str) -> list[object]:
     """Dry-run statements in order. Return for each its error, or its result, effects and session state."""
-    session = vars(copied(bench.session))
-    with bench.engine.context(bench.session).catalog.dry_run() as changes, ExitStack() as undo:
-        outcomes = [_outcome(bench, sql, changes, undo) for sql in statements]
-    vars(bench.session).update(session)
+    session = vars(deep_copy(runner.session))
+    with runner.engine.context(runner.session).catalog.dry_run() as changes, ExitStack() as undo:
+        outcomes = [_outcome(runner, sql, changes, undo) for sql in statements]
+    vars(runner.session).update(session)
     return outcomes
 
 
-def _outcome(bench: Bench, sql: str, changes: list[RecordChange], undo: ExitStack) -> object:
-    context, done = bench.engine.context(bench.session), len(changes)
+def _outcome(runner: CaseRunner, sql: str, changes: list[RecordChange], undo: ExitStack) -> object:
+    context, done = runner.engine.context(runner.session), len(changes)
     try:
         result = execute(sql, context)
     except SqlError as error:
         return (error.code, error.message)
     # A failover also changes other accounts, which this account's dry run does not roll back.
-    for account, made in context.peer_changes.items():
-        for change in made:
+    for account, account_changes in context.peer_changes.items():
+        for change in account_changes:
             undo.callback(context.peers[account].apply, RecordChange(change.after, change.before))
-    shown = [column.name for column in result.columns], result.rows, format_effects(changes[done:], context.catalog)
-    return _GENERATED.sub("", repr((shown, bench.session)))
+    output = [column.name for column in result.columns], result.rows, format_effects(changes[done:], context.catalog)
+    return _UUID.sub("", repr((output, runner.session)))
 
 
 # --- Test ---
 
 
 @dataclass
-class _Tally:
+class _MutationStats:
     tried: int = 0
     survivors: list[str] = field(default_factory=list)
 
-    def try_mutants(self, bench: Bench, sql: str) -> None:
+    def try_mutants(self, runner: CaseRunner, sql: str) -> None:
         """Run a deterministic sample of the mutants of a valid statement."""
-        plain = " ".join(token.text for token in tokenize(sql)[:-1])
-        first, again = _observed(bench, plain, plain)
-        mutants = [mutant for mutant in _mutants(sql) if mutant[1] != plain]
+        original = " ".join(token.text for token in tokenize(sql)[:-1])
+        first, second = _dry_run(runner, original, original)
+        mutants = [mutant for mutant in _mutants(sql) if mutant[1] != original]
         mutants.sort(key=lambda mutant: zlib.crc32(mutant[1].encode()))
-        for what, mutant in mutants[:MUTANTS_PER_STATEMENT]:
+        for mutation, mutant in mutants[:MUTANTS_PER_STATEMENT]:
             self.tried += 1
-            if _observed(bench, mutant) == [first] and _observed(bench, plain, mutant) == [first, again]:
-                self.survivors.append(f"{what}: {plain}\n  -> {mutant}")
+            if _dry_run(runner, mutant) == [first] and _dry_run(runner, original, mutant) == [first, second]:
+                self.survivors.append(f"{mutation}: {original}\n  -> {mutant}")
 
 
-@pytest.mark.parametrize("file", sorted({case.file for case in load()}))
+@pytest.mark.parametrize("file", sorted({case.file for case in load_cases()}))
 def test_changed_token_is_rejected_or_changes_the_effect(file: str) -> None:
-    tally, seen = _Tally(), set[str]()
-    for case in (case for case in load() if case.file == file):
-        bench = Bench(case)
+    stats, seen = _MutationStats(), set[str]()
+    for case in (case for case in load_cases() if case.file == file):
+        runner = CaseRunner(case)
         for step in case.steps:
-            bench.prepare(step)
+            runner.prepare(step)
             if "error" in step:
                 continue
             if step["sql"] not in seen:
                 seen.add(step["sql"])
-                tally.try_mutants(bench, step["sql"])
-            bench.run(step)
-    killed = 1 - len(tally.survivors) / max(tally.tried, 1)
-    assert killed >= LEAST_KILLED, f"{killed:.1%} of {tally.tried} mutants:\n" + "\n".join(tally.survivors)
+                stats.try_mutants(runner, step["sql"])
+            runner.run(step)
+    killed = 1 - len(stats.survivors) / max(stats.tried, 1)
+    assert killed >= MIN_KILL_RATIO, f"{killed:.1%} of {stats.tried} mutants:\n" + "\n".join(stats.survivors)

@@ -10,7 +10,7 @@ from snowflake.connector.errors import DatabaseError
 
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.results import ResultColumn
-from tests.endpoint.conftest import Connect, http_client, log_in, rows
+from tests.endpoint.conftest import Connect, fetch_rows, http_client, log_in
 
 EAST = timezone(timedelta(hours=5, minutes=30))
 
@@ -44,10 +44,10 @@ EAST = timezone(timedelta(hours=5, minutes=30))
     ],
 )
 async def test_cell_arrives_as_python_value(
-    endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
+    emulator: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
-    connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC"})
-    [(cell,)] = await rows(connection, f"SELECT {expression}")
+    connection = await connect(emulator, session_parameters={"TIMEZONE": "UTC"})
+    [(cell,)] = await fetch_rows(connection, f"SELECT {expression}")
     assert (cell, type(cell)) == (value, type(value))
 
 
@@ -62,9 +62,9 @@ async def test_cell_arrives_as_python_value(
     ],
 )
 async def test_semi_structured_cell_arrives_as_json(
-    endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
+    emulator: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
-    [(cell,)] = await rows(await connect(endpoint), f"SELECT {expression}")
+    [(cell,)] = await fetch_rows(await connect(emulator), f"SELECT {expression}")
     assert json.loads(cell) == value
 
 
@@ -109,23 +109,23 @@ async def test_semi_structured_cell_arrives_as_json(
     ],
 )
 async def test_invalid_value_is_rejected(
-    endpoint: SnowflakeEmulator, connect: Connect, expression: str, number: int
+    emulator: SnowflakeEmulator, connect: Connect, expression: str, number: int
 ) -> None:
-    connection = await connect(endpoint)
+    connection = await connect(emulator)
     with pytest.raises(DatabaseError) as caught:
-        await rows(connection, f"SELECT {expression}")
+        await fetch_rows(connection, f"SELECT {expression}")
     assert caught.value.errno == number
 
 
-async def test_describe_only_returns_columns_without_rows(endpoint: SnowflakeEmulator) -> None:
-    async with http_client(endpoint) as http:
+async def test_describe_only_returns_columns_without_rows(emulator: SnowflakeEmulator) -> None:
+    async with http_client(emulator) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
 
         async def describe(sql: str) -> dict[str, Any]:
             body = {"sqlText": sql, "describeOnly": True}
             async with http.post("/queries/v1/query-request", json=body, headers=headers) as response:
-                answer: dict[str, Any] = await response.json()
-                return answer
+                payload: dict[str, Any] = await response.json()
+                return payload
 
         described = await describe("SELECT 1.5 AS n, 'a'::varchar(3)")
         assert [(each["name"], each["type"]) for each in described["data"]["rowtype"]] == [
@@ -134,7 +134,7 @@ async def test_describe_only_returns_columns_without_rows(endpoint: SnowflakeEmu
         ]
         assert described["data"]["rowset"] == []
         assert (await describe("CREATE DATABASE d"))["code"] == "000007"
-    assert endpoint.sql("SHOW DATABASES", role="ACCOUNTADMIN").rows == []
+    assert emulator.sql("SHOW DATABASES", role="ACCOUNTADMIN").rows == []
 
 
 # Source: SFStatementType in snowflakedb/snowflake-jdbc.
@@ -150,14 +150,14 @@ async def test_describe_only_returns_columns_without_rows(endpoint: SnowflakeEmu
         ("SELECT 1; SELECT 2", 0xA000),
     ],
 )
-async def test_response_has_statement_type_id(endpoint: SnowflakeEmulator, sql: str, number: int) -> None:
-    async with http_client(endpoint) as http:
+async def test_response_has_statement_type_id(emulator: SnowflakeEmulator, sql: str, number: int) -> None:
+    async with http_client(emulator) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
         body = {"sqlText": sql, "parameters": {"MULTI_STATEMENT_COUNT": sql.count(";") + 1}}
         async with http.post("/queries/v1/query-request", json=body, headers=headers) as response:
             assert (await response.json())["data"]["statementTypeId"] == number
 
 
-@pytest.mark.parametrize(("units", "spelled"), [(1500, "1.500"), (-1500, "-1.500"), (-1, "-0.001"), (0, "0.000")])
-def test_times_before_1970_keep_their_sign(units: int, spelled: str) -> None:
-    assert ResultColumn("T", "timestamp_ntz", scale=3).encode(units) == spelled
+@pytest.mark.parametrize(("units", "expected"), [(1500, "1.500"), (-1500, "-1.500"), (-1, "-0.001"), (0, "0.000")])
+def test_times_before_1970_keep_their_sign(units: int, expected: str) -> None:
+    assert ResultColumn("T", "timestamp_ntz", scale=3).encode(units) == expected

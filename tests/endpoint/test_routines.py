@@ -23,30 +23,30 @@ def session(engine: Engine) -> Session:
     return engine.session_as(role="SYSADMIN")
 
 
-def create(arguments: int, name: str, body: str = "1") -> str:
+def create_function_sql(arguments: int, name: str, body: str = "1") -> str:
     signature = ", ".join(f'"{name}{number}" FLOAT' for number in range(arguments))
     return f"CREATE FUNCTION d.public.f({signature}) RETURNS INT AS '{body}'"
 
 
 def test_function_has_at_most_500_arguments(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError, match="at most 500 arguments"):
-        engine.run(session, create(501, "a"))
-    engine.run(session, create(500, "a"))
+        engine.run(session, create_function_sql(501, "a"))
+    engine.run(session, create_function_sql(500, "a"))
 
 
 def test_signature_is_at_most_9800_bytes(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError) as caught:
-        engine.run(session, create(100, "é" * 60))
+        engine.run(session, create_function_sql(100, "é" * 60))
     assert (caught.value.code, caught.value.message) == (
         "009024",
         "Function name (including parameter and return type) too long.",
     )
-    engine.run(session, create(100, "e" * 60))
+    engine.run(session, create_function_sql(100, "e" * 60))
 
 
 def test_body_is_at_most_one_mebibyte(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError, match="longer than 1,048,576 bytes"):
-        engine.run(session, create(0, "", "1 --" + "é" * 2**19))
+        engine.run(session, create_function_sql(0, "", "1 --" + "é" * 2**19))
 
 
 def test_temporary_function_is_hidden_from_other_sessions(engine: Engine, session: Session) -> None:

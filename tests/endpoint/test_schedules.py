@@ -9,7 +9,7 @@ INTERVALS = [
     "90 SECONDS", "10 SECOND", "90 S", "11 minutes", "1 HOUR", "2 HOURS", "1 H", "2 h", "3 m", "+5 M", "1 Minute",
     "10 SECONDS  ", "10 MINUTE\t", "10\tMINUTE", "10\nMINUTE", "11520 MINUTES", "192 HOURS", "691200 SECONDS",
 ]  # fmt: skip
-NO_INTERVALS = [
+INVALID_INTERVALS = [
     "0 SECONDS", "1 DAY", " 10 SECONDS ", "10  SECONDS", "5M", "1 MINS", "1 SEC", "1 HR", "-5 MINUTES", "+0 MINUTES",
     "\t10 MINUTE", "10\t\tMINUTE", "", "bad",
 ]  # fmt: skip
@@ -19,13 +19,13 @@ CRONS = [
     "0 0 * * * utc", "0 0 * * * Etc/GMT+5", "0   0  *  *  *   UTC", "0 0 * JAN-DEC/2 * UTC", "0 0 L * 1 UTC",
     "0 0 1,L * * UTC", "0 0 * * 5L UTC", "0 0 * * FRIL UTC", "0 0 31 2 * UTC",
 ]  # fmt: skip
-NO_CRONS = [
+INVALID_CRONS = [
     "0 0 ? * * UTC", "*/0 * * * * UTC", "10-5 * * * * UTC", "0 0 L-3 * * UTC", "0 24 * * * UTC", "0 0 1 13 * UTC",
     "0 0 1 0 * UTC", "0 0 0 * * UTC", "0 0 * * 1-5L UTC", "0 0 * * 7L UTC", "0,15, * * * * UTC", "* * * * * * UTC",
     "0 0 * * 7 UTC", "0 0 * * 1#2 UTC", "0 0 15W * * UTC", "61 * * * * UTC", "0 0 32 * * UTC", "0 0 * * L UTC",
     "* * * UTC", "",
 ]  # fmt: skip
-NO_ZONES = {
+INVALID_ZONES = {
     "* * * * *": "*",
     "* * * * * Mars/Phobos": "Mars/Phobos",
     "0 0 * * * +01:00": "+01:00",
@@ -38,17 +38,17 @@ def test_valid_schedule_is_accepted(schedule: str) -> None:
     check_schedule(schedule)
 
 
-@pytest.mark.parametrize("schedule", [*NO_INTERVALS, *(f"USING CRON {cron}" for cron in NO_CRONS)])
+@pytest.mark.parametrize("schedule", [*INVALID_INTERVALS, *(f"USING CRON {cron}" for cron in INVALID_CRONS)])
 def test_invalid_schedule_is_rejected(schedule: str) -> None:
     with pytest.raises(SqlError, match=r"^Invalid schedule was specified\. Please refer to the docs"):
         check_schedule(schedule)
 
 
-@pytest.mark.parametrize("cron", NO_ZONES)
+@pytest.mark.parametrize("cron", INVALID_ZONES)
 def test_error_names_unknown_time_zone(cron: str) -> None:
     with pytest.raises(SqlError) as caught:
         check_schedule(f"USING CRON {cron}")
-    assert f'"{NO_ZONES[cron]}" is not a recognized time zone.' in caught.value.message
+    assert f'"{INVALID_ZONES[cron]}" is not a recognized time zone.' in caught.value.message
 
 
 @pytest.mark.parametrize("schedule", ["9 SECONDS", "1 SECONDS"])

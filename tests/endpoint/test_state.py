@@ -7,14 +7,14 @@ import pytest
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.seed import Seed, SeedAccount
-from tests.endpoint.conftest import Start
+from tests.endpoint.conftest import StartEmulator
 
 
-def names(endpoint: SnowflakeEmulator, sql: str = "SHOW DATABASES") -> list[object]:
-    return [record["name"] for record in endpoint.sql(sql, role="ACCOUNTADMIN").records()]
+def shown_names(emulator: SnowflakeEmulator, sql: str = "SHOW DATABASES") -> list[object]:
+    return [record["name"] for record in emulator.sql(sql, role="ACCOUNTADMIN").records()]
 
 
-async def test_catalog_and_journal_survive_restart(start: Start, state_file: Path) -> None:
+async def test_catalog_and_journal_survive_restart(start: StartEmulator, state_file: Path) -> None:
     first = await start(state=state_file)
     first.sql("CREATE DATABASE kept COMMENT = 'c' DATA_RETENTION_TIME_IN_DAYS = 7", role="SYSADMIN")
     first.sql("CREATE DATABASE gone", role="SYSADMIN")
@@ -33,7 +33,9 @@ async def test_catalog_and_journal_survive_restart(start: Start, state_file: Pat
     second.sql("UNDROP DATABASE gone", role="SYSADMIN")
 
 
-async def test_promotion_changes_in_other_account_survive_restart(start: Start, state_file: Path, seed: Seed) -> None:
+async def test_promotion_changes_in_other_account_survive_restart(
+    start: StartEmulator, state_file: Path, seed: Seed
+) -> None:
     dr = SeedAccount(name="DR", locator="FH00002", edition="BUSINESS_CRITICAL", peers=["FREEHOLD.DEVSTACK"])
     seed.accounts.append(dr)
     first = await start(state=state_file)
@@ -52,36 +54,36 @@ async def test_promotion_changes_in_other_account_survive_restart(start: Start, 
     assert {str(row["name"]): row["is_primary"] for row in rows} == {"P": False, "R": True}
 
 
-async def test_failed_statement_persists_only_its_journal_entry(start: Start, state_file: Path) -> None:
+async def test_failed_statement_persists_only_its_journal_entry(start: StartEmulator, state_file: Path) -> None:
     first = await start(state=state_file)
     with pytest.raises(SqlError):
         first.sql("CREATE DATABASE d LOG_LEVEL = 'LOUD'", role="SYSADMIN")
     await first.__aexit__(None, None, None)
     second = await start(state=state_file)
     assert second.journal.since()[-1].outcome == "001008"
-    assert names(second) == []
+    assert shown_names(second) == []
 
 
-def cut_last_line(file: Path) -> None:
+def truncate_last_line(file: Path) -> None:
     """Truncate the last line, as a crash during a write would."""
     lines = file.read_bytes().splitlines(keepends=True)
     file.write_bytes(b"".join(lines[:-1]) + lines[-1][:40])
 
 
-async def test_truncated_last_line_is_ignored(start: Start, state_file: Path) -> None:
+async def test_truncated_last_line_is_ignored(start: StartEmulator, state_file: Path) -> None:
     first = await start(state=state_file)
     first.sql("CREATE DATABASE one", role="SYSADMIN")
     first.sql("CREATE DATABASE two", role="SYSADMIN")
     await first.__aexit__(None, None, None)
-    cut_last_line(state_file)
+    truncate_last_line(state_file)
     second = await start(state=state_file)
-    assert names(second) == ["ONE"]
+    assert shown_names(second) == ["ONE"]
     second.sql("CREATE DATABASE three", role="SYSADMIN")
     await second.__aexit__(None, None, None)
-    assert names(await start(state=state_file)) == ["ONE", "THREE"]
+    assert shown_names(await start(state=state_file)) == ["ONE", "THREE"]
 
 
-async def test_records_are_identical_after_restart(start: Start, state_file: Path) -> None:
+async def test_records_are_identical_after_restart(start: StartEmulator, state_file: Path) -> None:
     statements = (
         "CREATE DATABASE d COMMENT = 'c'",
         "CREATE SCHEMA d.s DATA_RETENTION_TIME_IN_DAYS = 1",
@@ -94,26 +96,28 @@ async def test_records_are_identical_after_restart(start: Start, state_file: Pat
     first = await start(state=state_file)
     for statement in statements:
         first.sql(statement, role="ACCOUNTADMIN")
-    before, said = vars(first._engine.accounts["DEVSTACK"].catalog), effects(first)
+    before, effects_before = vars(first._engine.accounts["DEVSTACK"].catalog), all_effects(first)
     await first.__aexit__(None, None, None)
     second = await start(state=state_file)
     after = vars(second._engine.accounts["DEVSTACK"].catalog)
     assert (after["_objects"], after["_grants"]) == (before["_objects"], before["_grants"])
-    assert effects(second) == said
+    assert all_effects(second) == effects_before
 
 
-def effects(endpoint: SnowflakeEmulator) -> list[list[str]]:
-    return [endpoint.effects(entry) for entry in endpoint.journal.since()]
+def all_effects(emulator: SnowflakeEmulator) -> list[list[str]]:
+    return [emulator.effects(entry) for entry in emulator.journal.since()]
 
 
-async def test_state_of_account_not_in_seed_is_restored_when_account_is_added(start: Start, state_file: Path) -> None:
+async def test_state_of_account_not_in_seed_is_restored_when_account_is_added(
+    start: StartEmulator, state_file: Path
+) -> None:
     first = await start(state=state_file)
     first.add_account(SeedAccount(name="SECOND", locator="FH00002"))
     first.sql("CREATE DATABASE second", role="SYSADMIN", account="SECOND")
     first.sql("CREATE DATABASE first", role="SYSADMIN")
     await first.__aexit__(None, None, None)
     second = await start(state=state_file)
-    assert names(second) == ["FIRST"]
+    assert shown_names(second) == ["FIRST"]
     second.add_account(SeedAccount(name="SECOND", locator="FH00002"))
     databases = second.sql("SHOW DATABASES", role="ACCOUNTADMIN", account="SECOND").records()
     assert [record["name"] for record in databases] == ["SECOND"]

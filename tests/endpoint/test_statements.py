@@ -17,28 +17,28 @@ from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.objects import load as load_types
 from freehold_devstack.snowflake.seed import SeedAccount
 from freehold_devstack.snowflake.tls import Certificate
-from tests.endpoint.bench import EXPECTATIONS, FOLDER, PASSWORD, Case, Clock, Step, load, session_of
+from tests.endpoint.bench import CASES_DIR, EXPECTATIONS, PASSWORD, SqlCase, Step, StepClock, load_cases, open_session
 
-LEAST_ACCEPTED, LEAST_REFUSED = 30, 20
-CENTURY = 100 * 365 * 86_400
+MIN_ACCEPTED, MIN_REJECTED = 30, 20
+CENTURY_SECONDS = 100 * 365 * 86_400
 
 
-class Client:
+class CaseClient:
     """A driver connection to the account of a case."""
 
-    def __init__(self, endpoint: SnowflakeEmulator, connection: Any, clock: Clock) -> None:
-        self._endpoint = endpoint
+    def __init__(self, emulator: SnowflakeEmulator, connection: Any, clock: StepClock) -> None:
+        self._emulator = emulator
         self._connection = connection
         self._clock = clock
-        self._session = endpoint.session(connection.session_id)
-        self._become({"as": "R"})
+        self._session = emulator.session(connection.session_id)
+        self._switch_session({"as": "R"})
 
-    def _become(self, step: Step) -> None:
+    def _switch_session(self, step: Step) -> None:
         """Switch the server-side session to the step's role, user and account. The driver cannot assume arbitrary
         roles.
         """
-        wanted = session_of(self._endpoint._engine, step)
-        vars(self._session).update({**vars(wanted), "id": self._session.id})
+        session = open_session(self._emulator._engine, step)
+        vars(self._session).update({**vars(session), "id": self._session.id})
 
     async def run(self, step: Step) -> tuple[list[str], list[dict[str, Any]], list[str]]:
         """Execute a step and return its columns, rows and effects.
@@ -46,17 +46,17 @@ class Client:
         Raises:
             Error: The driver reported an error.
         """
-        self._clock.move(step)
+        self._clock.advance(step)
         if "as" in step:
-            self._become(step)
+            self._switch_session(step)
         cursor = self._connection.cursor()
         await cursor.execute(step["sql"])
         columns = [column.name for column in cursor.description]
-        rows = [dict(zip(columns, map(_plain, row), strict=True)) for row in await cursor.fetchall()]
-        return columns, rows, self._endpoint.effects(self._endpoint.journal.since()[-1])
+        rows = [dict(zip(columns, map(_to_case_value, row), strict=True)) for row in await cursor.fetchall()]
+        return columns, rows, self._emulator.effects(self._emulator.journal.since()[-1])
 
 
-def _plain(value: object) -> object:
+def _to_case_value(value: object) -> object:
     """Convert a value to its form in the cases, where timestamps are Unix milliseconds."""
     match value:
         case datetime():
@@ -68,19 +68,24 @@ def _plain(value: object) -> object:
 
 
 @asynccontextmanager
-async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
+async def connect_case(case: SqlCase, certificate: Certificate) -> AsyncIterator[CaseClient]:
     """Start a dedicated emulator and connect the driver to it."""
-    clock = Clock()
-    endpoint = SnowflakeEmulator(
-        case.seed, certificate, clock=clock, session_validity=CENTURY, master_validity=CENTURY, answer_within=60
+    clock = StepClock()
+    emulator = SnowflakeEmulator(
+        case.seed,
+        certificate,
+        clock=clock,
+        session_validity=CENTURY_SECONDS,
+        master_validity=CENTURY_SECONDS,
+        answer_within=60,
     )
-    async with endpoint:
+    async with emulator:
         connection = await snowflake.connector.aio.connect(
             account="FREEHOLD-DEVSTACK",
             user="U",
             password=PASSWORD,
             host="127.0.0.1",
-            port=endpoint.port,
+            port=emulator.port,
             protocol="https",
             custom_root_store_path=str(certificate.ca),
             enable_server_session_keep_alive_auto_detection=True,
@@ -90,22 +95,22 @@ async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
         # As in Freehold's connections. Otherwise the driver reads the telemetry parameter on every call.
         connection.telemetry_enabled = False
         try:
-            yield Client(endpoint, connection, clock)
+            yield CaseClient(emulator, connection, clock)
         finally:
             await connection.close()
 
 
-@pytest.mark.parametrize("case", load(), ids=str)
-async def test_case(case: Case, certificate: Certificate) -> None:
-    async with driver(case, certificate) as client:
+@pytest.mark.parametrize("case", load_cases(), ids=str)
+async def test_case(case: SqlCase, certificate: Certificate) -> None:
+    async with connect_case(case, certificate) as client:
         for step in case.steps:
             if "error" in step:
-                await check_refused(client, step)
+                await assert_rejected(client, step)
             else:
-                await check_accepted(client, step)
+                await assert_accepted(client, step)
 
 
-async def check_refused(client: Client, step: Step) -> None:
+async def assert_rejected(client: CaseClient, step: Step) -> None:
     with pytest.raises(Error) as caught:
         await client.run(step)
     error = caught.value
@@ -116,7 +121,7 @@ async def check_refused(client: Client, step: Step) -> None:
     assert step.get("sqlstate", error.sqlstate) == error.sqlstate
 
 
-async def check_accepted(client: Client, step: Step) -> None:
+async def assert_accepted(client: CaseClient, step: Step) -> None:
     columns, rows, effect = await client.run(step)
     if "status" in step:
         assert [row["status"] for row in rows] == [step["status"]]
@@ -136,7 +141,9 @@ async def check_accepted(client: Client, step: Step) -> None:
 def _steps(kind: str) -> Sequence[Step]:
     stem = kind.lower().replace(" ", "_")
     longer = {each.lower().replace(" ", "_") for each in load_types() if each.startswith(f"{kind} ")}
-    files = [case for case in load() if case.file.startswith(stem) and not case.file.startswith(tuple(longer) or "-")]
+    files = [
+        case for case in load_cases() if case.file.startswith(stem) and not case.file.startswith(tuple(longer) or "-")
+    ]
     return [step for case in files for step in case.steps]
 
 
@@ -144,12 +151,12 @@ def _steps(kind: str) -> Sequence[Step]:
 def test_each_object_type_has_enough_steps_with_exact_outcomes(kind: str) -> None:
     steps = _steps(kind)
     accepted = [step for step in steps if "error" not in step and EXPECTATIONS & step.keys()]
-    refused = [step for step in steps if "error" in step and {"sqlstate", "text", "message"} & step.keys()]
-    assert len(accepted) >= LEAST_ACCEPTED
-    assert len(refused) >= LEAST_REFUSED
+    rejected = [step for step in steps if "error" in step and {"sqlstate", "text", "message"} & step.keys()]
+    assert len(accepted) >= MIN_ACCEPTED
+    assert len(rejected) >= MIN_REJECTED
 
 
-@pytest.mark.parametrize("file", sorted(FOLDER.glob("*.yaml")), ids=lambda file: file.stem)
+@pytest.mark.parametrize("file", sorted(CASES_DIR.glob("*.yaml")), ids=lambda file: file.stem)
 def test_each_case_cites_its_source(file: Any) -> None:
     lines = file.read_text().splitlines()
     starts = [index for index, line in enumerate(lines) if re.match(r"[^\s#].*:\s*$", line)]
@@ -168,15 +175,15 @@ async def test_show_fails_or_truncates_above_row_limit(
     monkeypatch: pytest.MonkeyPatch, certificate: Certificate
 ) -> None:
     monkeypatch.setattr(show, "ROW_LIMIT", 2)
-    async with driver(Case("", "", {}, ()), certificate) as client:
+    async with connect_case(SqlCase("", "", {}, ()), certificate) as client:
         for number in range(3):
             await client.run({"sql": f"CREATE DATABASE d{number}"})
             await client.run({"sql": f"CREATE WAREHOUSE w{number}"})
-        await check_refused(client, {"sql": "SHOW DATABASES", "error": "090153", "sqlstate": "22000"})
-        await check_accepted(
+        await assert_rejected(client, {"sql": "SHOW DATABASES", "error": "090153", "sqlstate": "22000"})
+        await assert_accepted(
             client, {"sql": "SHOW DATABASES LIMIT 2 FROM 'D0'", "rows": [{"name": "D1"}, {"name": "D2"}]}
         )
-        await check_accepted(client, {"sql": "SHOW WAREHOUSES", "rows": [{"name": "W0"}, {"name": "W1"}]})
+        await assert_accepted(client, {"sql": "SHOW WAREHOUSES", "rows": [{"name": "W0"}, {"name": "W1"}]})
 
 
 def test_accounts_in_one_engine_are_isolated() -> None:

@@ -6,30 +6,30 @@ import pytest
 from snowflake.connector.errors import ProgrammingError
 
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from tests.endpoint.conftest import Connect, rows
+from tests.endpoint.conftest import Connect, fetch_rows
 
 
-async def _sessions(endpoint: SnowflakeEmulator, connect: Connect) -> tuple[Any, Any]:
-    one, other = await connect(endpoint), await connect(endpoint)
-    await rows(one, "CREATE DATABASE d")
-    await rows(one, "CREATE TABLE d.public.t (a INT)")
+async def _open_two_sessions(emulator: SnowflakeEmulator, connect: Connect) -> tuple[Any, Any]:
+    one, other = await connect(emulator), await connect(emulator)
+    await fetch_rows(one, "CREATE DATABASE d")
+    await fetch_rows(one, "CREATE TABLE d.public.t (a INT)")
     return one, other
 
 
 async def test_temporary_table_hides_permanent_table_only_in_its_session(
-    endpoint: SnowflakeEmulator, connect: Connect
+    emulator: SnowflakeEmulator, connect: Connect
 ) -> None:
-    one, other = await _sessions(endpoint, connect)
-    await rows(one, "CREATE TEMPORARY TABLE d.public.t (b DATE)")
-    assert [row[0] for row in await rows(one, "DESCRIBE TABLE d.public.t")] == ["B"]
-    assert [row[0] for row in await rows(other, "DESCRIBE TABLE d.public.t")] == ["A"]
-    assert len(await rows(other, "SHOW TABLES IN SCHEMA d.public")) == 1
+    one, other = await _open_two_sessions(emulator, connect)
+    await fetch_rows(one, "CREATE TEMPORARY TABLE d.public.t (b DATE)")
+    assert [row[0] for row in await fetch_rows(one, "DESCRIBE TABLE d.public.t")] == ["B"]
+    assert [row[0] for row in await fetch_rows(other, "DESCRIBE TABLE d.public.t")] == ["A"]
+    assert len(await fetch_rows(other, "SHOW TABLES IN SCHEMA d.public")) == 1
 
 
-async def test_temporary_table_is_invisible_to_other_sessions(endpoint: SnowflakeEmulator, connect: Connect) -> None:
-    one, other = await _sessions(endpoint, connect)
-    await rows(one, "CREATE TEMPORARY TABLE d.public.mine (b DATE)")
+async def test_temporary_table_is_invisible_to_other_sessions(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    one, other = await _open_two_sessions(emulator, connect)
+    await fetch_rows(one, "CREATE TEMPORARY TABLE d.public.mine (b DATE)")
     with pytest.raises(ProgrammingError, match="does not exist or not authorized"):
-        await rows(other, "DROP TABLE d.public.mine")
-    await rows(other, "CREATE TABLE d.public.mine (c INT)")
-    assert [row[0] for row in await rows(one, "DESCRIBE TABLE d.public.mine")] == ["B"]
+        await fetch_rows(other, "DROP TABLE d.public.mine")
+    await fetch_rows(other, "CREATE TABLE d.public.mine (c INT)")
+    assert [row[0] for row in await fetch_rows(one, "DESCRIBE TABLE d.public.mine")] == ["B"]

@@ -21,7 +21,7 @@ LEXEMES = st.one_of(
 SPACES = st.sampled_from([" ", "\n", "\t", " -- a 'comment\n", " // another\n", "/* several\nlines */"])
 
 
-def only(sql: str) -> Token:
+def single_token(sql: str) -> Token:
     """Return the only token of a string."""
     token, end = tokenize(sql)
     assert end.kind is TokenKind.END
@@ -30,7 +30,7 @@ def only(sql: str) -> Token:
 
 @given(TEXT)
 def test_quoted_string_round_trips(text: str) -> None:
-    token = only("'" + text.replace("\\", "\\\\").replace("'", "''") + "'")
+    token = single_token("'" + text.replace("\\", "\\\\").replace("'", "''") + "'")
     assert (token.kind, token.value) == (TokenKind.STRING, text)
 
 
@@ -70,7 +70,7 @@ def test_tokens_record_their_position(parts: list[tuple[str, str]]) -> None:
     ],
 )
 def test_escapes_follow_snowflake_documentation(sql: str, value: str) -> None:
-    assert only(sql).value == value
+    assert single_token(sql).value == value
 
 
 @pytest.mark.parametrize("sql", ["'open", '"open', "$$open", "/* open", r"'open\'"])

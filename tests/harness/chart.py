@@ -31,10 +31,10 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
     for each in _render(control_plane, "crds", "rbac", "policies", "flowcontrol", "certificates"):
         if kinds is None or each["kind"] != "CustomResourceDefinition" or each["spec"]["names"]["kind"] in kinds:
             control_plane.api.create(each)
-    control_plane.await_definitions()
+    control_plane.wait_for_crds()
 
 
-def only(*kinds: str) -> tuple[set[str], str]:
+def select_kinds(*kinds: str) -> tuple[set[str], str]:
     """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables the others."""
     unused = set(OPTIONAL_KINDS) - set(kinds)
     return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
@@ -47,15 +47,15 @@ def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
         url: Replaces the chart's Service.
         ca: PEM of the CA that signed the webhook's certificate.
     """
-    (found,) = (
+    (configuration,) = (
         each for each in _render(control_plane, "admission") if each["kind"] == "ValidatingWebhookConfiguration"
     )
-    for each in found["webhooks"]:
+    for each in configuration["webhooks"]:
         each["clientConfig"] = {"url": url, "caBundle": base64.b64encode(ca).decode()}
-    control_plane.api.apply(found)
+    control_plane.api.apply(configuration)
 
 
-def parsed(text: str) -> list[dict[str, Any]]:
+def parse_manifests(text: str) -> list[dict[str, Any]]:
     """Return the manifests in a YAML stream."""
     return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
 
@@ -66,4 +66,4 @@ def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]
         *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
         *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
     )
-    return parsed(rendered.stdout)
+    return parse_manifests(rendered.stdout)

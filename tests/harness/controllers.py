@@ -15,14 +15,14 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
 
 BIN = Path(sys.executable).parent
 START_SECONDS = 120.0
 
 
-class Controller:
+class ControllerProcess:
     """One controller process. Use `new_replica` for more replicas."""
 
     def __init__(
@@ -67,14 +67,19 @@ class Controller:
 
     def start(self) -> None:
         """Start the process and wait until it is ready."""
-        self.begin()
-        self.ready()
+        self.launch()
+        self.wait_ready()
 
-    def ready(self) -> None:
+    def wait_ready(self) -> None:
         """Wait until the readiness probe succeeds."""
-        until(lambda: self.why_not() is None, START_SECONDS, f"the {self._domain} controller to be ready", self._logged)
+        wait_until(
+            lambda: self.unready_reason() is None,
+            START_SECONDS,
+            f"the {self._domain} controller to be ready",
+            self._read_log,
+        )
 
-    def begin(self) -> None:
+    def launch(self) -> None:
         """Start the process without waiting."""
         (self._port,) = free_ports(1)
         self._process = self._control_plane.spawn(
@@ -89,14 +94,14 @@ class Controller:
             log=self.log,
         )
 
-    def again(self, *options: str) -> Controller:
+    def new_replica(self, *options: str) -> ControllerProcess:
         """Return another replica with extra options. It is not started."""
-        more = (*self._options, *options)
-        return Controller(
+        all_options = (*self._options, *options)
+        return ControllerProcess(
             self._control_plane,
             self._domain,
             self.log.parent,
-            *more,
+            *all_options,
             namespace=self._namespace,
             fullname=self._fullname,
         )
@@ -111,14 +116,14 @@ class Controller:
         self._process.send_signal(signal.SIGTERM)
         return self._process.wait()
 
-    def why_not(self) -> str | None:
+    def unready_reason(self) -> str | None:
         """Return the reason the process is not ready, or None if it is."""
-        assert self._process.poll() is None, self._logged()
+        assert self._process.poll() is None, self._read_log()
         try:
             with urllib.request.urlopen(f"http://127.0.0.1:{self._port}/readyz", timeout=5):
                 return None
-        except urllib.error.HTTPError as refusal:
-            return refusal.read().decode()
+        except urllib.error.HTTPError as http_error:
+            return http_error.read().decode()
         except OSError as error:
             return str(error)
 
@@ -130,21 +135,21 @@ class Controller:
     def reconciles(self, kind: str) -> float:
         """Return the number of completed reconciles for a kind."""
         families = text_string_to_metric_families(self.metrics())
-        (found,) = (family for family in families if family.name == "freehold_reconciles")
-        ended = (each for each in found.samples if each.name.endswith("_total"))
-        return sum(each.value for each in ended if each.labels["kind"] == kind)
+        (counter,) = (family for family in families if family.name == "freehold_reconciles")
+        totals = (each for each in counter.samples if each.name.endswith("_total"))
+        return sum(each.value for each in totals if each.labels["kind"] == kind)
 
-    def _logged(self) -> str:
+    def _read_log(self) -> str:
         return self.log.read_text()
 
 
 @contextmanager
-def running(*controllers: Controller) -> Iterator[None]:
+def run_controllers(*controllers: ControllerProcess) -> Iterator[None]:
     """Start controllers in parallel, wait until all are ready, and kill them on exit."""
     with ExitStack() as stack:
         for each in controllers:
-            each.begin()
+            each.launch()
             stack.callback(each.kill)
         for each in controllers:
-            each.ready()
+            each.wait_ready()
         yield

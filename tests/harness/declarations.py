@@ -93,7 +93,7 @@ class PolicyAttachmentSpec(SnowflakeSpec):
     user_name: Name | None = None
 
 
-def _grants(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+def _grant_bindings(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     if spec.schema_ref is None:
         raise InvalidName("a grant is on a schema, or in one")
     schema = yield from resolve_reference(
@@ -107,70 +107,74 @@ def _grants(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> Bindi
     return tuple(slots.grant(each, securable, slots.object_part("ROLE", spec.role_name)) for each in spec.privileges)
 
 
-def _securable(spec: GrantSpec) -> str:
+def _securable_type(spec: GrantSpec) -> str:
     return "TABLE" if spec.every or spec.table_name else "SCHEMA"
 
 
-def _ungrantable(spec: GrantSpec) -> Iterator[str]:
+def _privilege_errors(spec: GrantSpec) -> Iterator[str]:
     for index, each in enumerate(spec.privileges):
         try:
-            privileges.check_privilege(each, _securable(spec))
+            privileges.check_privilege(each, _securable_type(spec))
         except privileges.InvalidPrivilege as error:
             yield f"spec.privileges[{index}]: {error}"
 
 
-def _unknown(spec: GrantSpec) -> tuple[str, ...]:
-    return tuple(text for each in spec.privileges for text in privileges.privilege_warnings(each, _securable(spec)))
+def _privilege_warnings(spec: GrantSpec) -> tuple[str, ...]:
+    return tuple(
+        text for each in spec.privileges for text in privileges.privilege_warnings(each, _securable_type(spec))
+    )
 
 
-def _fills(slot: Callable[[Any], Binding]) -> Callable[[Any, str, Mapping[str, Kind]], BindingsResolver]:
+def _single_binding(binding: Callable[[Any], Binding]) -> Callable[[Any, str, Mapping[str, Kind]], BindingsResolver]:
     """Wrap a function that computes a single binding from the spec alone."""
 
     def compute(spec: Any, _namespace: str, _kinds: Mapping[str, Kind]) -> BindingsResolver:
         yield from ()
-        return (slot(spec),)
+        return (binding(spec),)
 
     return compute
 
 
-def _in_schema(spec: type[SnowflakeSpec], object_type: str, **facts: Any) -> Kind:
-    return Kind(spec, Domain.SCHEMA, object_type, Scope.SCHEMA, holds_data=True, **facts)
+def _schema_kind(spec: type[SnowflakeSpec], object_type: str, **attributes: Any) -> Kind:
+    return Kind(spec, Domain.SCHEMA, object_type, Scope.SCHEMA, holds_data=True, **attributes)
 
 
-def _slots(
-    spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **facts: Any
+def _binding_kind(
+    spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **attributes: Any
 ) -> Kind:
-    return Kind(spec, Domain.ACCOUNT, namespace_class, Scope.ACCOUNT, holds_data=False, slots=compute, **facts)
+    return Kind(spec, Domain.ACCOUNT, namespace_class, Scope.ACCOUNT, holds_data=False, slots=compute, **attributes)
 
 
-def _attachment(spec: PolicyAttachmentSpec) -> Binding:
+def _attachment_binding(spec: PolicyAttachmentSpec) -> Binding:
     return slots.attachment(
         "NETWORK POLICY", slots.object_part("USER", spec.user_name) if spec.user_name else slots.ACCOUNT
     )
 
 
-TABLE = _in_schema(TableSpec, "TABLE")
-VIEW = _in_schema(ViewSpec, "VIEW", namespace_class="TABLE")
-MASKING_POLICY = _in_schema(MaskingPolicySpec, "MASKING POLICY")
-FUNCTION = _in_schema(FunctionSpec, "FUNCTION", arguments=lambda spec: [each.type for each in spec.arguments])
-TASK = _in_schema(TaskSpec, "TASK")
-GRANT = _slots(GrantSpec, "GRANT", _grants, faults=lambda spec: tuple(_ungrantable(spec)), advice=_unknown)
-ROLE_ASSIGNMENT = _slots(
+TABLE = _schema_kind(TableSpec, "TABLE")
+VIEW = _schema_kind(ViewSpec, "VIEW", namespace_class="TABLE")
+MASKING_POLICY = _schema_kind(MaskingPolicySpec, "MASKING POLICY")
+FUNCTION = _schema_kind(FunctionSpec, "FUNCTION", arguments=lambda spec: [each.type for each in spec.arguments])
+TASK = _schema_kind(TaskSpec, "TASK")
+GRANT = _binding_kind(
+    GrantSpec, "GRANT", _grant_bindings, faults=lambda spec: tuple(_privilege_errors(spec)), advice=_privilege_warnings
+)
+ROLE_ASSIGNMENT = _binding_kind(
     RoleAssignmentSpec,
     "ROLE ASSIGNMENT",
-    _fills(
+    _single_binding(
         lambda spec: slots.assignment(
             slots.object_part("ROLE", spec.role_name), slots.object_part("USER", spec.user_name)
         )
     ),
 )
-OWNERSHIP = _slots(
+OWNERSHIP = _binding_kind(
     OwnershipSpec,
     "OWNERSHIP",
-    _fills(lambda spec: slots.ownership(slots.object_part("TABLE", *split(spec.table_name)))),
+    _single_binding(lambda spec: slots.ownership(slots.object_part("TABLE", *split(spec.table_name)))),
     recipients=lambda spec: (spec.role_name,),
 )
-POLICY_ATTACHMENT = _slots(PolicyAttachmentSpec, "POLICY ATTACHMENT", _fills(_attachment))
+POLICY_ATTACHMENT = _binding_kind(PolicyAttachmentSpec, "POLICY ATTACHMENT", _single_binding(_attachment_binding))
 
 _TEST_KINDS = (TABLE, VIEW, MASKING_POLICY, FUNCTION, TASK, GRANT, ROLE_ASSIGNMENT, OWNERSHIP, POLICY_ATTACHMENT)
 ALL_KINDS: Mapping[str, Kind] = MappingProxyType({**KINDS, **{kind.name: kind for kind in _TEST_KINDS}})

@@ -10,14 +10,14 @@ from typing import Any
 
 import yaml
 
-from freehold_devstack.processes import WITH_PARENT, until
+from freehold_devstack.processes import DIE_WITH_PARENT, wait_until
 from freehold_devstack.snowflake.control_client import ControlClient
 from freehold_devstack.snowflake.journal import JournalEntry, JournalReader
 
 START_SECONDS = 60.0
 
 
-class Endpoint(JournalReader):
+class EmulatorProcess(JournalReader):
     """A running emulator process."""
 
     def __init__(self, folder: Path, seed: Mapping[str, Any], host: str = "127.0.0.1") -> None:
@@ -33,7 +33,7 @@ class Endpoint(JournalReader):
         with (folder / "endpoint.log").open("ab") as log:
             self._process = subprocess.Popen(
                 [
-                    *WITH_PARENT,
+                    *DIE_WITH_PARENT,
                     *(sys.executable, "-m", "freehold_devstack.snowflake"),
                     f"--seed={folder / 'seed.yaml'}",
                     f"--host={host}",
@@ -43,7 +43,7 @@ class Endpoint(JournalReader):
                 stdout=log,
                 stderr=log,
             )
-        until(ready.exists, START_SECONDS, "the endpoint to be ready", (folder / "endpoint.log").read_text)
+        wait_until(ready.exists, START_SECONDS, "the endpoint to be ready", (folder / "endpoint.log").read_text)
         self.control = ControlClient.read(ready)
         self.host = self.control.host
         self.port = self.control.port
@@ -66,9 +66,9 @@ class Endpoint(JournalReader):
         """Return the outcomes of a user's logins."""
         return [entry.outcome for entry in self.since() if entry.kind == "login" and entry.text.endswith(user)]
 
-    def fault(self, match: str, action: str, **facts: Any) -> None:
+    def fault(self, match: str, action: str, **options: Any) -> None:
         """Inject a fault into the next matching statements; see `freehold_devstack.snowflake.faults.Fault`."""
-        self.control.fault(match, action, **facts)
+        self.control.fault(match, action, **options)
 
     def clear_faults(self) -> None:
         self.control.clear_faults()

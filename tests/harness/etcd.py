@@ -15,16 +15,16 @@ import urllib3
 from freehold.kinds.resource import ResourceType
 from freehold_devstack.controlplane import ControlPlane
 
-_BATCH = 100
+_BATCH_SIZE = 100
 """Writes per transaction. etcd allows 128."""
 
 
-def key(path: ResourceType, *names: str) -> str:
+def resource_key(path: ResourceType, *names: str) -> str:
     """Return the etcd key of a custom resource. `names` are its namespace, if any, and its name."""
     return "/".join(("/registry", path.group, path.plural, *names))
 
 
-class Etcd:
+class EtcdClient:
     """Client for a control plane's etcd. Every method raises RuntimeError if etcd rejects the request."""
 
     def __init__(self, control_plane: ControlPlane) -> None:
@@ -37,30 +37,30 @@ class Etcd:
 
     def get(self, key: str) -> str:
         """Return the JSON at a key."""
-        (found,) = self._call("range", {"key": _encoded(key)})["kvs"]
-        return b64decode(found["value"]).decode()
+        (entry,) = self._call("range", {"key": _encode(key)})["kvs"]
+        return b64decode(entry["value"]).decode()
 
     def put(self, values: Mapping[str, str]) -> None:
         """Store JSON by key."""
-        puts = [{"requestPut": {"key": _encoded(key), "value": _encoded(value)}} for key, value in values.items()]
-        for start in range(0, len(puts), _BATCH):
-            self._call("txn", {"success": puts[start : start + _BATCH]})
+        puts = [{"requestPut": {"key": _encode(key), "value": _encode(value)}} for key, value in values.items()]
+        for start in range(0, len(puts), _BATCH_SIZE):
+            self._call("txn", {"success": puts[start : start + _BATCH_SIZE]})
 
     def delete(self, prefix: str) -> None:
         """Delete all keys with this prefix, ignoring finalizers."""
-        self._call("deleterange", {"key": _encoded(prefix), "range_end": _encoded(f"{prefix}~")})
+        self._call("deleterange", {"key": _encode(prefix), "range_end": _encode(f"{prefix}~")})
 
     def compact(self) -> None:
         """Compact all history up to the current revision."""
-        now = self._call("range", {"key": _encoded("/")})["header"]["revision"]
+        now = self._call("range", {"key": _encode("/")})["header"]["revision"]
         self._call("compaction", {"revision": now, "physical": True})
 
     def _call(self, method: str, body: Mapping[str, object]) -> Any:
-        answer = self._http.request("POST", f"{self._url}/v3/kv/{method}", json=body)
-        if answer.status != HTTPStatus.OK:
-            raise RuntimeError(f"etcd refuses {method}: {answer.data.decode()}")
-        return answer.json()
+        response = self._http.request("POST", f"{self._url}/v3/kv/{method}", json=body)
+        if response.status != HTTPStatus.OK:
+            raise RuntimeError(f"etcd refuses {method}: {response.data.decode()}")
+        return response.json()
 
 
-def _encoded(text: str) -> str:
+def _encode(text: str) -> str:
     return b64encode(text.encode()).decode()

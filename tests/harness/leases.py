@@ -11,10 +11,10 @@ from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.reflector import Reflector
 from freehold.placement import ShardAssignment
-from tests.harness.placement import Sighted
+from tests.harness.placement import LeaseVersion
 
 
-def latest(history: Sequence[Sighted], controller: str) -> ShardAssignment:
+def latest_assignment(history: Sequence[LeaseVersion], controller: str) -> ShardAssignment:
     """Return a controller's last observed assignment, or an empty one if there is none."""
     return next(
         (ShardAssignment.from_lease(lease) for _, lease in reversed(history) if lease.name == controller),
@@ -23,19 +23,19 @@ def latest(history: Sequence[Sighted], controller: str) -> ShardAssignment:
 
 
 @asynccontextmanager
-async def recorded(kube: KubeClient, namespace: str) -> AsyncIterator[list[Sighted]]:
+async def record_leases(kube: KubeClient, namespace: str) -> AsyncIterator[list[LeaseVersion]]:
     """Yield a list that collects every version of the Leases in a namespace."""
-    history: list[Sighted] = []
+    history: list[LeaseVersion] = []
 
-    def note(_before: Object | None, after: Object | None) -> None:
+    def on_change(_before: Object | None, after: Object | None) -> None:
         if after is not None:
             history.append((time.time(), after))
 
-    leases = Reflector(kube, LEASES, namespace=namespace, on_change=note)
-    watching = asyncio.create_task(leases.run())
+    leases = Reflector(kube, LEASES, namespace=namespace, on_change=on_change)
+    watch_task = asyncio.create_task(leases.run())
     try:
         await leases.synced.wait()
         yield history
     finally:
         # Not awaited: the client must close the watch's connection, whose own TLS shutdown could outlast the loop.
-        watching.cancel()
+        watch_task.cancel()

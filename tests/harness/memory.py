@@ -13,19 +13,19 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import Object, Page
 
-Place = tuple[str, str, str]
+StorageKey = tuple[str, str, str]
 """Plural, namespace, name."""
 
 T = TypeVar("T")
 
 
-def copied(value: T) -> T:
+def deep_copy(value: T) -> T:
     """Return a deep copy of plain data, several times faster than `copy.deepcopy`."""
     copy: T = pickle.loads(pickle.dumps(value))  # noqa: S301  # trusted input
     return copy
 
 
-def _selects(selector: str | None, labels: Mapping[str, str]) -> bool:
+def _matches_selector(selector: str | None, labels: Mapping[str, str]) -> bool:
     """Match a selector of the form `label=value` or `!label`."""
     if not selector:
         return True
@@ -43,9 +43,9 @@ class MemoryKube(KubeClient):
     """
 
     def __init__(self) -> None:
-        self.objects: dict[Place, dict[str, Any]] = {}
+        self.objects: dict[StorageKey, dict[str, Any]] = {}
         self.writes: list[tuple[str, str, str]] = []
-        self.before: Callable[[str, str, str], None] = lambda _verb, _plural, _name: None
+        self.before_request: Callable[[str, str, str], None] = lambda _verb, _plural, _name: None
         self.clock = datetime(2026, 11, 30, 12, tzinfo=UTC)
         self._versions = itertools.count(1)
 
@@ -72,40 +72,40 @@ class MemoryKube(KubeClient):
         del self.objects[path.plural, namespace, name]
 
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
-        self.before("get", path.plural, name)
-        return Object(copied(self._find(path, namespace, name)))
+        self.before_request("get", path.plural, name)
+        return Object(deep_copy(self._find(path, namespace, name)))
 
     async def list(
         self, path: ResourceType, namespace: str | None = None, *, label_selector: str | None = None, **_: Any
     ) -> AsyncGenerator[Page, None]:
-        self.before("list", path.plural, "")
-        found = [
-            Object(copied(body))
-            for (plural, at, _), body in self.objects.items()
+        self.before_request("list", path.plural, "")
+        items = [
+            Object(deep_copy(body))
+            for (plural, object_namespace, _), body in self.objects.items()
             if plural == path.plural
-            and namespace in (None, at)
-            and _selects(label_selector, body["metadata"].get("labels") or {})
+            and namespace in (None, object_namespace)
+            and _matches_selector(label_selector, body["metadata"].get("labels") or {})
         ]
-        yield Page(tuple(found), "1")
+        yield Page(tuple(items), "1")
 
     async def create(
         self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
     ) -> Object:
         name = body["metadata"]["name"]
-        self.before("create", path.plural, name)
+        self.before_request("create", path.plural, name)
         if (path.plural, namespace or "", name) in self.objects:
             raise AlreadyExists(409, "AlreadyExists", f"{path.plural} {name!r} already exists")
         self.writes.append(("create", path.plural, name))
         metadata = {**body["metadata"], "namespace": namespace} if namespace else body["metadata"]
-        return self._store(path, copied({**body, "metadata": metadata}))
+        return self._store(path, deep_copy({**body, "metadata": metadata}))
 
     async def replace(self, path: ResourceType, body: Mapping[str, Any], **_: Any) -> Object:
         metadata = body["metadata"]
-        self.before("replace", path.plural, metadata["name"])
-        stored = self._find_as_read(path, metadata.get("namespace"), metadata["name"], body)
+        self.before_request("replace", path.plural, metadata["name"])
+        stored = self._find_unmodified(path, metadata.get("namespace"), metadata["name"], body)
         self.writes.append(("replace", path.plural, metadata["name"]))
-        kept = {key: stored["metadata"][key] for key in ("uid", "creationTimestamp")}
-        return self._store(path, {**copied(dict(body)), "metadata": {**metadata, **kept}})
+        preserved = {key: stored["metadata"][key] for key in ("uid", "creationTimestamp")}
+        return self._store(path, {**deep_copy(dict(body)), "metadata": {**metadata, **preserved}})
 
     async def delete(
         self,
@@ -116,7 +116,7 @@ class MemoryKube(KubeClient):
         uid: str | None = None,
         resource_version: str | None = None,
     ) -> None:
-        self.before("delete", path.plural, name)
+        self.before_request("delete", path.plural, name)
         metadata = self._find(path, namespace, name)["metadata"]
         if uid not in (None, metadata["uid"]) or resource_version not in (None, metadata["resourceVersion"]):
             raise Conflict(409, "Conflict", "a precondition failed")
@@ -129,7 +129,7 @@ class MemoryKube(KubeClient):
         except KeyError:
             raise NotFound(404, "NotFound", f"{path.plural} {name!r} not found") from None
 
-    def _find_as_read(
+    def _find_unmodified(
         self, path: ResourceType, namespace: str | None, name: str, written: Mapping[str, Any]
     ) -> dict[str, Any]:
         """Return the stored object, or raise Conflict if its resourceVersion differs from that of `written`."""
@@ -144,4 +144,4 @@ class MemoryKube(KubeClient):
         metadata = {"uid": f"uid-{version}", "creationTimestamp": now, **body["metadata"], "resourceVersion": version}
         stored = {**body, "metadata": metadata}
         self.objects[path.plural, metadata.get("namespace", ""), metadata["name"]] = stored
-        return Object(copied(stored))
+        return Object(deep_copy(stored))

@@ -9,12 +9,12 @@ from textwrap import dedent
 DOCS = Path(__file__).parents[2] / "docs"
 
 
-def fenced(page: Path) -> list[tuple[str, str]]:
+def fenced_blocks(page: Path) -> list[tuple[str, str]]:
     """Return the language and text of each fenced block, including blocks inside lists."""
-    found = re.findall(r"^ *```(\w*)\n(.*?)^ *```", page.read_text(), re.MULTILINE | re.DOTALL)
-    return [(language, dedent(text)) for language, text in found]
+    matches = re.findall(r"^ *```(\w*)\n(.*?)^ *```", page.read_text(), re.MULTILINE | re.DOTALL)
+    return [(language, dedent(text)) for language, text in matches]
 
 
-def blocks(page: Path, language: str) -> list[str]:
+def code_blocks(page: Path, language: str) -> list[str]:
     """Return the text of each fenced block in one language."""
-    return [text for each, text in fenced(page) if each == language]
+    return [text for each, text in fenced_blocks(page) if each == language]

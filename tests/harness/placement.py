@@ -16,48 +16,49 @@ from freehold.kube.objects import Object
 from freehold.placement import CONTROLLER_LABEL, ShardAssignment, lease_holder
 from freehold_devstack.snowflake.journal import JournalEntry
 
-Sighted = tuple[float, Object]
+LeaseVersion = tuple[float, Object]
 """The `time.time()` at which a watch delivered a version of a Lease, and that version."""
 
-Held = tuple[str, int, int]
+ShardEpoch = tuple[str, int, int]
 """Controller, shard and epoch."""
 
 
 @dataclass(frozen=True, slots=True)
-class Term:
+class OwnershipTerm:
     """A replica's period of ownership of a shard.
 
     Attributes:
         end: The time at which the shard was released or taken over, or the replica's Lease expired, if earlier.
     """
 
-    member: str
+    replica: str
     end: float
 
 
-def terms(history: Iterable[Sighted]) -> dict[Held, Term]:
+def ownership_terms(history: Iterable[LeaseVersion]) -> dict[ShardEpoch, OwnershipTerm]:
     """Return every ownership term in `history`, which lists all observed Lease versions in order."""
     lease_ends: dict[str, float] = {}
-    present: dict[str, set[Held]] = {}
-    found: dict[Held, Term] = {}
+    present: dict[str, set[ShardEpoch]] = {}
+    terms: dict[ShardEpoch, OwnershipTerm] = {}
     for time, lease in history:
         if lease.name != lease.labels.get(CONTROLLER_LABEL):
             lease_ends[lease_holder(lease)] = time + lease_duration_seconds(lease)
             continue
-        seats = {
-            (lease.name, each, seat.epoch): seat.replica
-            for each, seat in ShardAssignment.from_lease(lease).owners.items()
+        owners = {
+            (lease.name, each, owner.epoch): owner.replica
+            for each, owner in ShardAssignment.from_lease(lease).owners.items()
         }
-        for held in present.get(lease.name, set()) - seats.keys():
-            found[held] = Term(found[held].member, min(found[held].end, time))
-        present[lease.name] = set(seats)
-        found |= {
-            held: Term(who, lease_ends.get(who, time + lease_duration_seconds(lease))) for held, who in seats.items()
+        for shard_epoch in present.get(lease.name, set()) - owners.keys():
+            terms[shard_epoch] = OwnershipTerm(terms[shard_epoch].replica, min(terms[shard_epoch].end, time))
+        present[lease.name] = set(owners)
+        terms |= {
+            shard_epoch: OwnershipTerm(replica, lease_ends.get(replica, time + lease_duration_seconds(lease)))
+            for shard_epoch, replica in owners.items()
         }
-    return found
+    return terms
 
 
-def sent(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, Held]]:
+def tagged_statements(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, ShardEpoch]]:
     """Yield each statement sent for a resource, with the resource's UID and the sender's shard epoch."""
     for entry in journal:
         if entry.kind == "statement" and '"epoch":' in entry.query_tag:
@@ -69,7 +70,9 @@ def sent(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, H
             )
 
 
-def violations(journal: Iterable[JournalEntry], history: Iterable[Sighted], *, window: float = 0.0) -> dict[int, str]:
+def violations(
+    journal: Iterable[JournalEntry], history: Iterable[LeaseVersion], *, window: float = 0.0
+) -> dict[int, str]:
     """Return the ownership violations by journal sequence number.
 
     Args:
@@ -77,14 +80,18 @@ def violations(journal: Iterable[JournalEntry], history: Iterable[Sighted], *, w
         history: As for `ownership_terms`. It must reach at least to the last entry.
         window: Seconds after the end of a term in which a statement may still arrive.
     """
-    known, latest, wrong = terms(history), dict[str, Held](), dict[int, str]()
-    for entry, uid, held in sent(journal):
-        before = latest.setdefault(uid, held)
-        if held not in known:
-            wrong[entry.sequence] = f"{entry.text}: nobody has held {held}"
-        elif (late := entry.time / 1000 - known[held].end) > window:
-            wrong[entry.sequence] = f"{entry.text}: {late:.2f} s after {known[held].member} has ceased to hold {held}"
-        elif held[:2] != before[:2] or held < before:
-            wrong[entry.sequence] = f"{entry.text}: sent by {held}, after {before} has worked on the same resource"
-        latest[uid] = max(before, held)
-    return wrong
+    terms, latest, errors = ownership_terms(history), dict[str, ShardEpoch](), dict[int, str]()
+    for entry, uid, shard_epoch in tagged_statements(journal):
+        previous = latest.setdefault(uid, shard_epoch)
+        if shard_epoch not in terms:
+            errors[entry.sequence] = f"{entry.text}: nobody has held {shard_epoch}"
+        elif (late := entry.time / 1000 - terms[shard_epoch].end) > window:
+            errors[entry.sequence] = (
+                f"{entry.text}: {late:.2f} s after {terms[shard_epoch].replica} has ceased to hold {shard_epoch}"
+            )
+        elif shard_epoch[:2] != previous[:2] or shard_epoch < previous:
+            errors[entry.sequence] = (
+                f"{entry.text}: sent by {shard_epoch}, after {previous} has worked on the same resource"
+            )
+        latest[uid] = max(previous, shard_epoch)
+    return errors

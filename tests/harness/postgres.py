@@ -19,19 +19,19 @@ from typing import Any
 from freehold.postgres.connection import POSTGRES_PORT
 from freehold.sql import Sql
 from freehold_devstack import conda
-from freehold_devstack.pki import Pair
+from freehold_devstack.pki import CertificatePair
 
-SHORT = Path("/") / "tmp"
+SHORT_TMP_DIR = Path("/") / "tmp"
 """Parent of the server's folder. Socket paths must be short."""
 _AS_JSON = "SELECT coalesce(json_agg(row_to_json(found)), '[]') FROM ({query}) AS found"
-ACCOUNT = "nobody"
+UNPRIVILEGED_USER = "nobody"
 """User that runs the server if the tests run as root, which PostgreSQL does not allow."""
 
 
-DONE, NO_SESSION = "00000", "no session"
+SUCCESS, NO_SESSION = "00000", "no session"
 
 
-class Refused(Exception):
+class PsqlError(Exception):
     """The server rejected a statement.
 
     Attributes:
@@ -44,7 +44,7 @@ class Refused(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Server:
+class PostgresServer:
     """A running server."""
 
     programs: Path
@@ -73,13 +73,13 @@ class Server:
         script = "\\o /dev/null\n" + "".join(f"{each};\n\\echo :SQLSTATE\n" for each in statements)
         try:
             states = self._psql(script, database, role, stop=False).split()
-        except Refused as refused:
-            states = [refused.sqlstate] * len(statements)
+        except PsqlError as error:
+            states = [error.sqlstate] * len(statements)
         return dict(zip(statements, states, strict=True))
 
     def _psql(self, text: str, database: str, role: str, *, stop: bool = True) -> str:
         settings = ("-XqAt", "-v", f"ON_ERROR_STOP={int(stop)}", "-v", "VERBOSITY=sqlstate")
-        found = subprocess.run(
+        result = subprocess.run(
             (self.programs / "psql", *settings, "-p", str(self.port), "-f", "-"),
             env={"PGHOST": str(self.folder), "PGDATABASE": database, "PGUSER": role, "PGCLIENTENCODING": "UTF8"},
             input=text,
@@ -87,25 +87,25 @@ class Server:
             text=True,
             check=False,
         )
-        if found.returncode == 0:
-            return found.stdout
-        refused = found.stderr.strip()
-        raise Refused(NO_SESSION if refused.startswith("psql: error: connection") else refused.rsplit(" ", 1)[-1])
+        if result.returncode == 0:
+            return result.stdout
+        stderr = result.stderr.strip()
+        raise PsqlError(NO_SESSION if stderr.startswith("psql: error: connection") else stderr.rsplit(" ", 1)[-1])
 
 
 @contextmanager
-def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
+def run_postgres(tls: tuple[int, CertificatePair] | None = None) -> Iterator[PostgresServer]:
     """Run a server for the duration of the context.
 
     Args:
         tls: A loopback port on which to also accept password logins, and the certificate to serve there.
     """
-    with tempfile.TemporaryDirectory(prefix="postgres-", dir=SHORT) as name:
-        folder, user = Path(name), _account()
+    with tempfile.TemporaryDirectory(prefix="postgres-", dir=SHORT_TMP_DIR) as name:
+        folder, user = Path(name), _server_uid()
         if user is not None:
             os.chown(folder, user, -1)
         programs, data = _programs(user), folder / "data"
-        _as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
+        _run_as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
         options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB"
         if tls:
             port, pair = tls
@@ -114,11 +114,11 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
                 os.chown(each, -1 if user is None else user, -1)
             (data / "pg_hba.conf").write_text("local all all trust\nhost all all all scram-sha-256\n")
             options += f" -p {port} -c listen_addresses=127.0.0.1 -c ssl=on"
-        _as(user, programs / "pg_ctl", "-D", data, "-o", options, "-l", folder / "log", "-w", "-s", "start")
+        _run_as(user, programs / "pg_ctl", "-D", data, "-o", options, "-l", folder / "log", "-w", "-s", "start")
         try:
-            yield Server(programs, folder, tls[0] if tls else POSTGRES_PORT)
+            yield PostgresServer(programs, folder, tls[0] if tls else POSTGRES_PORT)
         finally:
-            _as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
+            _run_as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
 
 
 @functools.cache
@@ -126,18 +126,18 @@ def _programs(user: int | None) -> Path:
     """Return the folder of PostgreSQL's programs. Another user cannot read the cache, and gets a temporary copy."""
     if user is None:
         return conda.POSTGRESQL.ensure() / "bin"
-    folder = Path(tempfile.mkdtemp(prefix="postgres-", dir=SHORT))
+    folder = Path(tempfile.mkdtemp(prefix="postgres-", dir=SHORT_TMP_DIR))
     atexit.register(shutil.rmtree, folder)
     os.chown(folder, user, -1)
     conda.POSTGRESQL.install(folder / "programs")
     return folder / "programs/bin"
 
 
-def _account() -> int | None:
-    return pwd.getpwnam(ACCOUNT).pw_uid if os.geteuid() == 0 else None
+def _server_uid() -> int | None:
+    return pwd.getpwnam(UNPRIVILEGED_USER).pw_uid if os.geteuid() == 0 else None
 
 
-def _as(user: int | None, *command: str | Path) -> None:
+def _run_as(user: int | None, *command: str | Path) -> None:
     subprocess.run(command, user=user, cwd="/", stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
 
 

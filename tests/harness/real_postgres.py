@@ -8,78 +8,76 @@ from dataclasses import dataclass
 from subprocess import CalledProcessError
 from typing import Any
 
-from freehold_devstack.demo.postgres.stage import PATIENCE, Login, PostgresStage
-from freehold_devstack.processes import until
+from freehold_devstack.demo.postgres.stage import TIMEOUT_SECONDS, PostgresDemo, PsqlLogin
+from freehold_devstack.processes import wait_until
 
 WRONG_PASSWORD = "password authentication failed"
 
 
 @dataclass(frozen=True)
-class Tenant:
+class PostgresTenant:
     """A user of one namespace. Resources are named as in kubectl: postgrescluster/orders."""
 
-    stage: PostgresStage
+    demo: PostgresDemo
     namespace: str
 
     def kubectl(self, *arguments: str, manifest: object = None) -> str:
-        return self.stage.cluster.kubectl(
-            f"--namespace={self.namespace}", *arguments, input=json.dumps(manifest)
-        ).stdout
+        return self.demo.cluster.kubectl(f"--namespace={self.namespace}", *arguments, input=json.dumps(manifest)).stdout
 
-    def cluster(self, name: str, **spec: object) -> str:
+    def apply_cluster(self, name: str, **spec: object) -> str:
         """Apply a PostgresCluster, and return its resource name."""
         return self._apply("PostgresCluster", name, {"class": "standard", "clusterDeletionPolicy": "Delete", **spec})
 
-    def database(self, name: str, cluster: str, /, **entry: object) -> str:
+    def apply_database(self, name: str, cluster: str, /, **entry: object) -> str:
         """Apply a PostgresDatabase with one database of the same name, and return its resource name."""
         spec = {"clusterRef": {"name": cluster}, "databases": [{"name": name, **entry}]}
         return self._apply("PostgresDatabase", name, spec)
 
-    def login(self, database: str, role: str) -> Login:
-        return self.stage.login(self.namespace, f"{database}-{database}", role)
+    def login(self, database: str, role: str) -> PsqlLogin:
+        return self.demo.login(self.namespace, f"{database}-{database}", role)
 
-    def superuser(self, cluster: str) -> Login:
-        return self.stage.superuser(self.namespace, cluster)
+    def superuser(self, cluster: str) -> PsqlLogin:
+        return self.demo.superuser(self.namespace, cluster)
 
-    def answer(self, login: Login, query: str) -> str:
+    def query(self, login: PsqlLogin, query: str) -> str:
         """Return the rows of a query, retrying because a Service's endpoints lag behind its pods."""
-        answers: list[str] = []
+        results: list[str] = []
 
-        def answered() -> bool:
+        def try_query() -> bool:
             with suppress(CalledProcessError):
-                answers.append(self.stage.sql(login, query))
-            return bool(answers)
+                results.append(self.demo.sql(login, query))
+            return bool(results)
 
-        until(answered, 120, f"an answer to {query}", lambda: self.stage.refusal(login, query))
-        return answers[0]
+        wait_until(try_query, 120, f"an answer to {query}", lambda: self.demo.sql_error(login, query))
+        return results[0]
 
-    def fill(self, database: str) -> None:
+    def insert_test_data(self, database: str) -> None:
         """Create a table with test data as the database's owner."""
-        self.stage.sql(self.login(database, "admin"), "CREATE TABLE items AS SELECT 'teapot' AS name")
+        self.demo.sql(self.login(database, "admin"), "CREATE TABLE items AS SELECT 'teapot' AS name")
 
-    def filled(self, database: str) -> bool:
+    def has_test_data(self, database: str) -> bool:
         """Return whether an application can read the test data."""
-        return self.answer(self.login(database, "rw"), "TABLE items") == "teapot"
+        return self.query(self.login(database, "rw"), "TABLE items") == "teapot"
 
     def get(self, resource: str) -> Any:
         return json.loads(self.kubectl("get", resource, "--output=json"))
 
-    def change(self, resource: str, **spec: object) -> None:
+    def patch_spec(self, resource: str, **spec: object) -> None:
         self.kubectl("patch", resource, "--type=merge", f"--patch={json.dumps({'spec': spec})}")
 
     def delete(self, *resources: str) -> None:
-        self.kubectl("delete", *resources, f"--timeout={PATIENCE}s")
+        self.kubectl("delete", *resources, f"--timeout={TIMEOUT_SECONDS}s")
 
-    def ready(self, *resources: str) -> None:
-        self.stage.ready(self.namespace, *resources)
+    def wait_ready(self, *resources: str) -> None:
+        self.demo.wait_ready(self.namespace, *resources)
 
-    def shows(self, resource: str, path: str, value: str) -> None:
+    def wait_for_field(self, resource: str, path: str, value: str) -> None:
         """Wait until a field has a value."""
-        self.kubectl("wait", resource, f"--for=jsonpath={{{path}}}={value}", f"--timeout={PATIENCE}s")
+        self.kubectl("wait", resource, f"--for=jsonpath={{{path}}}={value}", f"--timeout={TIMEOUT_SECONDS}s")
 
-    def says(self, resource: str, reason: str, condition: str = "Ready") -> None:
+    def wait_for_reason(self, resource: str, reason: str, condition: str = "Ready") -> None:
         """Wait until a condition has a reason."""
-        self.shows(resource, f'.status.conditions[?(@.type=="{condition}")].reason', reason)
+        self.wait_for_field(resource, f'.status.conditions[?(@.type=="{condition}")].reason', reason)
 
     def _apply(self, kind: str, name: str, spec: object) -> str:
         manifest = {

@@ -21,12 +21,19 @@ from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.work import RetryableError
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.seed import SeedAccount
-from tests.model.account import OURS, Direct, Wire
-from tests.model.statements import READS, Client
-from tests.unit.reconciler.world import ACCOUNT, DEFINITIONS, Api, Copies, Fuse, services
+from tests.model.account import OUR_ROLE, DirectConnection, SqlConnection
+from tests.model.statements import READ_VERBS, InterceptedClient
+from tests.unit.reconciler.world import (
+    ACCOUNT,
+    DEFINITIONS,
+    CrashingKube,
+    CrashPoint,
+    FrozenReflector,
+    build_dependencies,
+)
 
 
-class Rig:
+class ReconcilerRig:
     """Reconciles the resources of one namespace, whose ProviderConfig uses the role R.
 
     Attributes:
@@ -49,34 +56,34 @@ class Rig:
         self._engine.add_accounts(*(accounts or [SeedAccount()]))
         for each in statements:
             self.sql(each)
-        self.kube = Api(Fuse(0, done=False))
-        self.before: Callable[[str], None] = lambda _text: None
-        self.role, self.warehouse = OURS, ""
+        self.kube = CrashingKube(CrashPoint(0, done=False))
+        self.before_write: Callable[[str], None] = lambda _text: None
+        self.role, self.warehouse = OUR_ROLE, ""
         self._written: list[str] = []
         self.seconds = 0.0
         self.events: list[tuple[str, str]] = []
-        self.watched: tuple[str, ...] = ()
-        self._attempts = InFlightStatements(STATEMENT_TIMEOUT, lambda: self.seconds)
-        self.provide()
+        self.cached_kinds: tuple[str, ...] = ()
+        self._in_flight = InFlightStatements(STATEMENT_TIMEOUT, lambda: self.seconds)
+        self.apply_provider_config()
 
-    def provide(self, **spec: Any) -> None:
+    def apply_provider_config(self, **spec: Any) -> None:
         """Apply the ProviderConfig."""
-        config = {"account": "O-A", "authenticationType": "KeyPair", "role": OURS, **spec}
+        config = {"account": "O-A", "authenticationType": "KeyPair", "role": OUR_ROLE, **spec}
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": ACCOUNT.model_dump()})
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         """Run a statement outside of Freehold."""
         return list(self._engine.run_as(statement, role=role).records())
 
-    async def connect(self) -> Wire:
-        wire = Direct(self._engine, self.role)
+    async def connect(self) -> SqlConnection:
+        connection = DirectConnection(self._engine, self.role)
         if self.warehouse:
-            await wire.execute(sql.sql("USE WAREHOUSE {name}", name=sql.identifier(self.warehouse)))
-        return wire
+            await connection.execute(sql.sql("USE WAREHOUSE {name}", name=sql.identifier(self.warehouse)))
+        return connection
 
-    def client(self) -> Client:
+    def client(self) -> InterceptedClient:
         """Return a new Snowflake client, as after a process restart."""
-        return Client(self, self._execute, itertools.count(0.0, 0.001).__next__)
+        return InterceptedClient(self, self._execute, itertools.count(0.0, 0.001).__next__)
 
     def apply(self, kind: str, name: str, spec: Mapping[str, Any], **metadata: Any) -> Key:
         path = KINDS[kind].resource.path
@@ -92,29 +99,29 @@ class Rig:
         self.stored(key)["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
         return key
 
-    async def work(self, *keys: Key, read_only: bool = False, together: bool = False) -> list[str]:
+    async def reconcile(self, *keys: Key, read_only: bool = False, concurrently: bool = False) -> list[str]:
         """Reconcile each resource once, sequentially or concurrently, and return the successful write statements."""
         self._written = []
         async with self.client() as client:
-            found = services(self.kube, client, lambda: 0.0, self.events, read_only=read_only)
-            copies = {kind: Copies(self.kube, KINDS[kind].resource.path) for kind in self.watched}
-            for copy in copies.values():
-                copy.synced.set()
+            dependencies = build_dependencies(self.kube, client, lambda: 0.0, self.events, read_only=read_only)
+            caches = {kind: FrozenReflector(self.kube, KINDS[kind].resource.path) for kind in self.cached_kinds}
+            for cache in caches.values():
+                cache.synced.set()
             for each in self.claims:
-                found.claim_index.on_change(None, each)
+                dependencies.claim_index.on_change(None, each)
             reconcile = ManagedReconciler(
-                replace(found, in_flight=self._attempts, reflectors={**found.reflectors, **copies})
+                replace(dependencies, in_flight=self._in_flight, reflectors={**dependencies.reflectors, **caches})
             )
 
-            async def one_pass(key: Key) -> None:
+            async def reconcile_once(key: Key) -> None:
                 with suppress(RetryableError):
                     await reconcile(key)
 
-            for some in [keys] if together else zip(keys):
-                await asyncio.gather(*map(one_pass, some))
+            for batch in [keys] if concurrently else zip(keys):
+                await asyncio.gather(*map(reconcile_once, batch))
         return self._written
 
-    def trouble(self, key: Key) -> str:
+    def sync_error(self, key: Key) -> str:
         """Return the reason and message of a resource that is not in sync, or "" if it is."""
         (synced,) = (each for each in self.stored(key)["status"]["conditions"] if each["type"] == "Synced")
         return "" if synced["status"] == "True" else f"{synced['reason']}: {synced['message']}"
@@ -123,11 +130,11 @@ class Rig:
     def claims(self) -> list[Object]:
         return [Object(body) for body in self.kube.objects.values() if body["kind"] == CLAIM.kind]
 
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
-        if statement.text.startswith((*READS, "LIST")):
-            return await wire.execute(statement, query_tag)
+    async def _execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
+        if statement.text.startswith((*READ_VERBS, "LIST")):
+            return await connection.execute(statement, query_tag)
         await asyncio.sleep(0)  # let other reconciles run while a statement is in flight
-        self.before(statement.text)
-        result = await wire.execute(statement, query_tag)
+        self.before_write(statement.text)
+        result = await connection.execute(statement, query_tag)
         self._written.append(statement.text)
         return result

@@ -19,7 +19,7 @@ worker. The split is fixed, so that a failure that depends on earlier tests can 
 SHARED_CLUSTER = ("emulator", "story", "webhook", "whole_platform")
 """Test files of tests/e2e that use the session's cluster. Each other file starts its own clusters."""
 
-FIRST = (
+SLOW_GROUPS = (
     "tests/e2e/test_postgres.py",
     "tests/e2e, shared cluster",
     "tests/e2e/test_release.py",
@@ -51,7 +51,7 @@ def group_of(nodeid: str) -> str:
 
 def rank(group: str) -> int:
     """Return the position of a group in the start order."""
-    return next((position for position, prefix in enumerate(FIRST) if group.startswith(prefix)), len(FIRST))
+    return next((position for position, prefix in enumerate(SLOW_GROUPS) if group.startswith(prefix)), len(SLOW_GROUPS))
 
 
 class LongestFirst(LoadScopeScheduling):

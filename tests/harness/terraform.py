@@ -16,7 +16,7 @@ from freehold.cli import app
 RESOURCES: dict[str, Any] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())
 
 
-def imported(resources: Mapping[str, Any], *options: str) -> Result:
+def run_import(resources: Mapping[str, Any], *options: str) -> Result:
     """Run `freehold import-terraform` on resources by address, in the form of `terraform show -json`."""
     root: dict[str, Any] = {"resources": [], "child_modules": [{"resources": []}]}
     for address, each in resources.items():

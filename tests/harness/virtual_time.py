@@ -6,7 +6,7 @@ import asyncio
 import selectors
 
 
-class VirtualTime(selectors.SelectSelector):
+class VirtualTimeSelector(selectors.SelectSelector):
     """Selector that advances the loop's clock instead of blocking."""
 
     now = 0.0
@@ -16,9 +16,9 @@ class VirtualTime(selectors.SelectSelector):
         return []
 
 
-class Loop(asyncio.SelectorEventLoop):
+class VirtualTimeLoop(asyncio.SelectorEventLoop):
     def __init__(self) -> None:
-        self._virtual = VirtualTime()
+        self._virtual = VirtualTimeSelector()
         super().__init__(self._virtual)
 
     def time(self) -> float:

@@ -33,7 +33,7 @@ def control_plane() -> ControlPlane:
         except ApiError as error:
             if error.status != HTTPStatus.CONFLICT:  # another worker created it first
                 raise
-    shared.await_definitions()
+    shared.wait_for_crds()
     return shared
 
 

@@ -11,9 +11,9 @@ from release import dist, version
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    made = tmp_path_factory.mktemp("dist")
-    dist.write(made, "registry.example")
-    return made
+    directory = tmp_path_factory.mktemp("dist")
+    dist.write(directory, "registry.example")
+    return directory
 
 
 def test_wheels_and_charts_share_version_and_have_checksums(folder: Path) -> None:

@@ -18,21 +18,23 @@ from freehold_devstack.snowflake.queries import QueryRequest
 from freehold_devstack.snowflake.results import Cell, ResultColumn
 from freehold_devstack.snowflake.seed import SeedAccount, SeedRole
 
-OURS, THEIRS = "R", "S"
+OUR_ROLE, OTHER_ROLE = "R", "S"
 """Freehold's role, and the role of other users."""
 
-ROLES = {role: {"granted_to": ["SYSADMIN"]} for role in (OURS, THEIRS)}
-STATEMENTS = [
-    f"GRANT CREATE DATABASE, CREATE ROLE, CREATE WAREHOUSE, RESOLVE ALL ON ACCOUNT TO ROLE {OURS}",
+ROLES = {role: {"granted_to": ["SYSADMIN"]} for role in (OUR_ROLE, OTHER_ROLE)}
+SEED_STATEMENTS = [
+    f"GRANT CREATE DATABASE, CREATE ROLE, CREATE WAREHOUSE, RESOLVE ALL ON ACCOUNT TO ROLE {OUR_ROLE}",
 ]
 """Statements that initialize an account."""
 
-SEED = SeedAccount(roles={name: SeedRole.model_validate(facts) for name, facts in ROLES.items()}, statements=STATEMENTS)
+SEED = SeedAccount(
+    roles={name: SeedRole.model_validate(settings) for name, settings in ROLES.items()}, statements=SEED_STATEMENTS
+)
 
-FACTS = SessionInfo("R", "A", "O", "A", "U", OURS, "", "10")
+ACCOUNT_FACTS = SessionInfo("R", "A", "O", "A", "U", OUR_ROLE, "", "10")
 
 
-class Wire(Protocol):
+class SqlConnection(Protocol):
     """An open connection."""
 
     async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult: ...
@@ -40,20 +42,20 @@ class Wire(Protocol):
     async def close(self) -> None: ...
 
 
-class Account(Protocol):
+class SqlAccount(Protocol):
     """The interface of an account that the model test uses."""
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         """Execute a statement synchronously as another user. Return no rows if it fails."""
 
-    async def connect(self) -> Wire:
+    async def connect(self) -> SqlConnection:
         """Open a connection with Freehold's role."""
 
 
-class Direct:
+class DirectConnection:
     """A connection that calls the engine directly."""
 
-    def __init__(self, engine: Engine, role: str = OURS) -> None:
+    def __init__(self, engine: Engine, role: str = OUR_ROLE) -> None:
         self._engine = engine
         self._session = engine.session_as(role=role)
 
@@ -65,14 +67,17 @@ class Direct:
             assert error is not None
             raise SnowflakeError(error.message, number=error.number, sqlstate=error.sqlstate, query_id=query.id)
         columns = query.result.columns
-        rows = [{c.name.lower(): _read(c, v) for c, v in zip(columns, row, strict=True)} for row in query.result.rows]
+        rows = [
+            {c.name.lower(): _convert_cell(c, v) for c, v in zip(columns, row, strict=True)}
+            for row in query.result.rows
+        ]
         return StatementResult(tuple(rows), query.id)
 
     async def close(self) -> None:
         """Do nothing."""
 
 
-class InProcess:
+class InProcessAccount:
     """An account with a dedicated engine. Its clock advances on every read, so creation times are unique."""
 
     def __init__(self) -> None:
@@ -87,16 +92,16 @@ class InProcess:
             return []
         return [{name.lower(): cell for name, cell in row.items()} for row in result.records()]
 
-    async def connect(self) -> Wire:
-        return Direct(self._engine)
+    async def connect(self) -> SqlConnection:
+        return DirectConnection(self._engine)
 
 
-def _read(column: ResultColumn, value: Cell) -> object:
+def _convert_cell(column: ResultColumn, value: Cell) -> object:
     """Convert a cell to the value that the driver would return."""
-    return time_of(value) if column.type == "timestamp_ltz" and isinstance(value, int) else value
+    return from_milliseconds(value) if column.type == "timestamp_ltz" and isinstance(value, int) else value
 
 
-def time_of(milliseconds: int) -> datetime:
+def from_milliseconds(milliseconds: int) -> datetime:
     return datetime.fromtimestamp(0, UTC).replace() + milliseconds * _MILLISECOND
 
 

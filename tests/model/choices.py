@@ -6,10 +6,10 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from tests.model.strangers import DEEDS, REPLACEMENTS
-from tests.model.trouble import What
+from tests.model.strangers import EXTERNAL_CHANGES, REPLACEMENTS
+from tests.model.trouble import FaultType
 
-PLACES = {"a": ("n", "a"), "b": ("n", "b"), "c": ("m", "c")}
+RESOURCE_NAMES = {"a": ("n", "a"), "b": ("n", "b"), "c": ("m", "c")}
 
 ID = {"name": "ID", "type": "NUMBER(38,0)"}
 NOTE = {"name": "NOTE", "type": "VARCHAR(10)"}
@@ -32,28 +32,28 @@ FIELDS: dict[str, tuple[Any, ...]] = {
     "observeOnly": (None, True),
     "createOrAlter": (None, True),
 }
-ALONE = {
+KINDS_BY_FIELD = {
     "transient": frozenset({"Database", "Schema", "Table"}),
     "columns": frozenset({"Table"}),
     "droppedColumns": frozenset({"Table"}),
 }
 """Fields that only some kinds have, with those kinds."""
 POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "observeOnly", "createOrAlter"})
-THIS = "the spec as it is"
+CURRENT_SPEC_HASH = "the spec as it is"
 ANNOTATIONS = {
     "abandon-on-delete": (None, "true"),
     "force-destroy": (None, "true"),
     "reconcile-now": (None, "1", "2"),
     "hand-over-to": (None, "m/c", "n/b"),
-    "force-new": (None, THIS),
+    "force-new": (None, CURRENT_SPEC_HASH),
 }
 
 EVENTS: tuple[str | int, ...] = ("arrive", "sweep", "restart", 1, 60, 100, 3600)
 """Background events: in-flight statements arrive, claims are garbage-collected, the process restarts, seconds pass."""
 
-ups = st.sampled_from((0, 0, 0, 1, 1, 2))
+levels_up = st.sampled_from((0, 0, 0, 1, 1, 2))
 """Number of levels above the innermost kind of the family."""
-places = st.sampled_from(("a", "a", "a", "b", "c"))
+resource_ids = st.sampled_from(("a", "a", "a", "b", "c"))
 names = st.sampled_from(("W", "W", "W", "V"))
 
 
@@ -66,26 +66,26 @@ specs = st.lists(fields, max_size=3, unique_by=lambda each: each[0]).map(dict)
 deletions = st.sampled_from(({}, {}, {}, {"default": "Orphan"}, {"maxPerHour": 1}))
 rarely = st.sampled_from((False, False, False, False, True))
 """A flag that is rarely true, for settings that block all other activity."""
-notes = st.sampled_from([(name, value) for name, values in ANNOTATIONS.items() for value in values])
-strangers = st.sampled_from(tuple(DEEDS))
+annotation_changes = st.sampled_from([(name, value) for name, values in ANNOTATIONS.items() for value in values])
+external_changes = st.sampled_from(tuple(EXTERNAL_CHANGES))
 requests = st.one_of(st.integers(-4, -1), st.integers(1, 12))
-moments = st.one_of(st.just(-1), st.integers(-4, -1), st.integers(3, 9))
+race_windows = st.one_of(st.just(-1), st.integers(-4, -1), st.integers(3, 9))
 """Request numbers that fall between a reconcile's observation and its write."""
 replacements = st.sampled_from(REPLACEMENTS)
 faults = st.one_of(
-    st.tuples(requests, st.sampled_from([each.value for each in What]), strangers),
-    st.tuples(moments, st.just(What.STRANGER.value), replacements),
+    st.tuples(requests, st.sampled_from([each.value for each in FaultType]), external_changes),
+    st.tuples(race_windows, st.just(FaultType.EXTERNAL_CHANGE.value), replacements),
 )
-troubles = st.lists(faults, min_size=1, max_size=2).map(tuple)
+fault_lists = st.lists(faults, min_size=1, max_size=2).map(tuple)
 
-Then = bool | tuple[tuple[int, str, str], ...]
+FollowUp = bool | tuple[tuple[int, str, str], ...]
 """The controller's activity after a step.
 
 False is none, and True is a resync of all resources. A tuple is one reconcile of the step's resource with faults. Each
 fault has a request number (`RequestFault.at`), a type, and the external change to make if it has that type.
 """
 
-TAKEN = ("creates", "creates in our role")
+FOREIGN_CREATES = ("creates", "creates in our role")
 
-thens = st.one_of(st.booleans(), troubles, troubles)
-begins = st.one_of(st.just(True), troubles)
+follow_ups = st.one_of(st.booleans(), fault_lists, fault_lists)
+first_follow_ups = st.one_of(st.just(True), fault_lists)

@@ -7,39 +7,39 @@ from typing import Any
 
 from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
-from tests.harness.memory import copied
-from tests.model.trouble import Trouble
-from tests.unit.reconciler.world import Api, Copies
+from tests.harness.memory import deep_copy
+from tests.model.trouble import FaultInjector
+from tests.unit.reconciler.world import CrashingKube, FrozenReflector
 
 
-class Cluster(Api):
+class NotifyingApi(CrashingKube):
     """An API server that calls `on_change` with the old and new object on every write."""
 
     def __init__(self) -> None:
-        super().__init__(Trouble())
-        self.changed: Callable[[Object | None, Object | None], None] = lambda _before, _after: None
+        super().__init__(FaultInjector())
+        self.on_change: Callable[[Object | None, Object | None], None] = lambda _before, _after: None
 
     def _store(self, path: ResourceType, body: dict[str, Any]) -> Object:
         metadata = body["metadata"]
         before = self.objects.get((path.plural, metadata.get("namespace", ""), metadata["name"]))
         after = super()._store(path, body)
-        self.changed(Object(copied(before)) if before else None, after)
+        self.on_change(Object(deep_copy(before)) if before else None, after)
         return after
 
     async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
-        place = (path.plural, namespace or "", name)
-        before = self.objects.get(place)
+        key = (path.plural, namespace or "", name)
+        before = self.objects.get(key)
         try:
             await super().delete(path, name, namespace, **preconditions)
         finally:
-            if before and place not in self.objects:
-                self.changed(Object(before), None)
+            if before and key not in self.objects:
+                self.on_change(Object(before), None)
 
 
-class Present(Copies):
+class FreshCache(FrozenReflector):
     """A cache that reads directly from the API server's store."""
 
-    def __init__(self, kube: Cluster, path: ResourceType) -> None:
+    def __init__(self, kube: NotifyingApi, path: ResourceType) -> None:
         super().__init__(kube, path)
         self._live = kube.objects
         self._plural = path.plural

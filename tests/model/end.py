@@ -11,20 +11,20 @@ from freehold.kinds.common import Condition
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold.lifecycle.reasons import Reason
-from tests.model.account import OURS
-from tests.model.objects import Incarnation, Thing, inside, may, sees_all, there
-from tests.model.rules import Rules, annotated, claimed_by, declared_inside, holder_of, policies
-from tests.model.world import World
+from tests.model.account import OUR_ROLE
+from tests.model.objects import ModelObjectName, ObjectInstance, find_object, has_privilege, list_contents, sees_all
+from tests.model.rules import Invariants, claimed_object, common_spec, declared_inside, get_annotation, holder_of
+from tests.model.world import ModelEnvironment
 
 OUR_COMMENTS = ("a", "b", "c")
 """Comments that external changes never set."""
 
-ROUNDS = 12
+MAX_ROUNDS = 12
 """Maximum reconcile rounds until the state must be stable."""
 
 
 @dataclass(frozen=True, slots=True)
-class Scene:
+class FinalState:
     """The final state of one resource.
 
     Attributes:
@@ -34,216 +34,218 @@ class Scene:
         commented: True if this resource created the object and was the last to set its comment.
     """
 
-    world: World
+    env: ModelEnvironment
     resource: Object
-    thing: Thing | None
-    object_: Incarnation | None
+    ref: ModelObjectName | None
+    object_: ObjectInstance | None
     claim: ClaimSpec | None
     commented: bool
 
     @property
     def claims(self) -> list[ClaimSpec]:
-        return [ClaimSpec.model_validate(each.spec) for each in self.world.users.claims]
+        return [ClaimSpec.model_validate(each.spec) for each in self.env.users.claims]
 
     @property
-    def mine(self) -> bool:
+    def holds_claim(self) -> bool:
         return self.claim is not None and holder_of(self.claim) == self.resource.key
 
     @property
-    def proved(self) -> bool:
+    def owns_object(self) -> bool:
         """True if the resource's claim proves ownership of the existing object."""
-        evidence = self.claim.evidence if self.claim and self.mine else None
-        return evidence is not None and self.object_ is not None and evidence.created_on == self.object_.born
+        ownership = self.claim.evidence if self.claim and self.holds_claim else None
+        return ownership is not None and self.object_ is not None and ownership.created_on == self.object_.created_on
 
     @property
-    def blind(self) -> bool:
-        return not sees_all(self.world.account)
+    def limited_visibility(self) -> bool:
+        return not sees_all(self.env.account)
 
     @property
-    def foreign(self) -> bool:
+    def foreign_owned(self) -> bool:
         """True if another role owns the object or one of its containers."""
-        containers = self.thing.containers if self.thing else ()
-        found = (self.object_, *(there(self.world.account, each) for each in containers))
-        return any(each is not None and each.owner != OURS for each in found)
+        containers = self.ref.containers if self.ref else ()
+        instances = (self.object_, *(find_object(self.env.account, each) for each in containers))
+        return any(each is not None and each.owner != OUR_ROLE for each in instances)
 
     @property
-    def lacking(self) -> bool:
+    def dependency_missing(self) -> bool:
         """True if a referenced resource or a container of the object is missing or unusable."""
-        users, containers = self.world.users, self.thing.containers if self.thing else ()
-        referred = [users.get(each) for each in users.referred(self.resource)]
+        users, containers = self.env.users, self.ref.containers if self.ref else ()
+        referenced = [users.get(each) for each in users.references(self.resource)]
         return (
-            any(each is None or each.deleting or not _is_ready(each) for each in referred)
-            or any(there(self.world.account, each) is None for each in containers)
-            or bool(containers and (self.blind or self.foreign))
+            any(each is None or each.deleting or not _is_ready(each) for each in referenced)
+            or any(find_object(self.env.account, each) is None for each in containers)
+            or bool(containers and (self.limited_visibility or self.foreign_owned))
         )
 
     @property
-    def forbidden(self) -> bool:
+    def create_forbidden(self) -> bool:
         """True if our role lacks the privilege to create this type of object."""
         return (
-            self.thing is not None
-            and not self.thing.containers
-            and not may(self.world.account, f"CREATE {self.thing.type}")
+            self.ref is not None
+            and not self.ref.containers
+            and not has_privilege(self.env.account, f"CREATE {self.ref.type}")
         )
 
     @property
-    def filled(self) -> bool:
+    def has_contents(self) -> bool:
         """True if dropping the object would also remove other objects."""
-        thing = self.thing
-        return thing is not None and bool(inside(self.world.account, thing) or declared_inside(self.world, thing))
+        ref = self.ref
+        return ref is not None and bool(list_contents(self.env.account, ref) or declared_inside(self.env, ref))
 
     @property
-    def capped(self) -> bool:
+    def drops_limited(self) -> bool:
         """True if the ProviderConfig limits drops per hour."""
-        return "maxPerHour" in (self.world.users.config_of(self.resource.key).spec.get("deletion") or {})
+        return "maxPerHour" in (self.env.users.config_of(self.resource.key).spec.get("deletion") or {})
 
     @property
-    def left_out(self) -> bool:
+    def has_undeclared_column(self) -> bool:
         """True if the table has a column that earlier manifests may have declared but the current one omits."""
         declared = {each["name"] for each in self.resource.spec.get("columns", ())}
         return self.object_ is not None and bool({name for name, _ in self.object_.columns} - declared - {"THEIRS"})
 
     @property
-    def differing(self) -> tuple[str, ...]:
+    def differences(self) -> tuple[str, ...]:
         """Fields and columns that differ from the spec."""
-        found, spec = self.object_, self.resource.spec
-        if found is None:
+        instance, spec = self.object_, self.resource.spec
+        if instance is None:
             return ()
-        seen = {"comment": found.comment, "transient": found.transient}
-        differing = [name for name, value in seen.items() if name in spec and spec[name] != value]
+        observed = {"comment": instance.comment, "transient": instance.transient}
+        differing = [name for name, value in observed.items() if name in spec and spec[name] != value]
         declared = {(each["name"], each["type"]) for each in spec.get("columns", ())}
-        left = {name for name, _ in found.columns} & set(spec.get("droppedColumns", ()))
-        return (*differing, *(name for name, _ in declared - set(found.columns)), *left)
+        not_dropped = {name for name, _ in instance.columns} & set(spec.get("droppedColumns", ()))
+        return (*differing, *(name for name, _ in declared - set(instance.columns)), *not_dropped)
 
 
-JUST: Mapping[Reason, Callable[[Scene], bool]] = {
-    Reason.CONFLICT_DETECTED: lambda it: it.claim is not None and not it.mine,
-    Reason.AWAITING_HAND_OVER: lambda it: it.claim is not None and not it.mine,
-    Reason.RESOURCE_ALREADY_EXISTS: lambda it: it.object_ is not None and it.mine and not it.proved,
-    Reason.REPLACED: lambda it: it.object_ is not None and it.mine and not it.proved,
-    Reason.VANISHED: lambda it: it.mine and not it.proved,
-    Reason.NOT_VISIBLE: lambda it: it.foreign or (it.blind and it.object_ is None),
-    Reason.DEPENDENCY_NOT_READY: lambda it: it.lacking,
-    Reason.OWNED_BY_OTHER: lambda it: it.foreign,
-    Reason.OBSERVE_ONLY: lambda it: it.object_ is None or it.foreign,
-    Reason.RECONCILE_PAUSED: lambda it: policies(it.resource).paused,
-    Reason.IDENTITY_CHANGED: lambda it: any(
-        holder_of(each) == it.resource.key and each != it.claim for each in it.claims
+REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
+    Reason.CONFLICT_DETECTED: lambda state: state.claim is not None and not state.holds_claim,
+    Reason.AWAITING_HAND_OVER: lambda state: state.claim is not None and not state.holds_claim,
+    Reason.RESOURCE_ALREADY_EXISTS: lambda state: (
+        state.object_ is not None and state.holds_claim and not state.owns_object
     ),
-    Reason.IMMUTABLE_FIELD: lambda it: "transient" in it.differing,
-    Reason.DESTRUCTIVE_CHANGE: lambda it: bool(it.differing) or it.left_out,
-    Reason.RECONCILE_ERROR: lambda it: it.foreign or it.forbidden,
-    Reason.DELETE_BLOCKED: lambda it: (
-        policies(it.resource).paused
-        or annotated(it.resource, "hand-over-to") is not None
-        or it.foreign
-        or it.blind
-        or it.filled
-        or it.capped
+    Reason.REPLACED: lambda state: state.object_ is not None and state.holds_claim and not state.owns_object,
+    Reason.VANISHED: lambda state: state.holds_claim and not state.owns_object,
+    Reason.NOT_VISIBLE: lambda state: state.foreign_owned or (state.limited_visibility and state.object_ is None),
+    Reason.DEPENDENCY_NOT_READY: lambda state: state.dependency_missing,
+    Reason.OWNED_BY_OTHER: lambda state: state.foreign_owned,
+    Reason.OBSERVE_ONLY: lambda state: state.object_ is None or state.foreign_owned,
+    Reason.RECONCILE_PAUSED: lambda state: common_spec(state.resource).paused,
+    Reason.IDENTITY_CHANGED: lambda state: any(
+        holder_of(each) == state.resource.key and each != state.claim for each in state.claims
+    ),
+    Reason.IMMUTABLE_FIELD: lambda state: "transient" in state.differences,
+    Reason.DESTRUCTIVE_CHANGE: lambda state: bool(state.differences) or state.has_undeclared_column,
+    Reason.RECONCILE_ERROR: lambda state: state.foreign_owned or state.create_forbidden,
+    Reason.DELETE_BLOCKED: lambda state: (
+        common_spec(state.resource).paused
+        or get_annotation(state.resource, "hand-over-to") is not None
+        or state.foreign_owned
+        or state.limited_visibility
+        or state.has_contents
+        or state.drops_limited
     ),
 }
 """For each reason of Ready=False, the predicate that must be true."""
 
 
-def settle(world: World, rules: Rules) -> None:
+def assert_converges(env: ModelEnvironment, invariants: Invariants) -> None:
     """End all faults, reconcile and advance time until the state is stable, then verify every resource."""
-    world.arrive()
-    world.read_only = False
-    world.restart()
-    calm = 0
-    for _ in range(ROUNDS):
-        before = _state(world)
-        for each in world.users.resources:
-            rules.begin(each.key)
-            world.reconcile(each.key)
-            rules.ended(each.key, answered=True)
-        world.sweep()
-        after = _state(world)
+    env.deliver_delayed()
+    env.read_only = False
+    env.restart()
+    stable_rounds = 0
+    for _ in range(MAX_ROUNDS):
+        before = _stable_state(env)
+        for each in env.users.resources:
+            invariants.begin_reconcile(each.key)
+            env.reconcile(each.key)
+            invariants.end_reconcile(each.key, fault_free=True)
+        env.collect_claims()
+        after = _stable_state(env)
         # One unchanged round may only mean that the controller is waiting.
-        calm = calm + 1 if after == before else 0
-        if calm > 1:
+        stable_rounds = stable_rounds + 1 if after == before else 0
+        if stable_rounds > 1:
             break
-        world.pass_time(100)
-    assert calm > 1, f"it never comes to rest: {before} and {after}"
-    for each in world.users.resources:
-        _judge(world, rules, each)
+        env.advance_time(100)
+    assert stable_rounds > 1, f"it never comes to rest: {before} and {after}"
+    for each in env.users.resources:
+        _verify_resource(env, invariants, each)
 
 
-def _state(world: World) -> dict[str, dict[Any, Any]]:
+def _stable_state(env: ModelEnvironment) -> dict[str, dict[Any, Any]]:
     """Return the state that must become stable. It excludes create attempts, which a forbidden CREATE keeps counting."""
-    versions = {place: body["metadata"]["resourceVersion"] for place, body in world.kube.objects.items()}
-    claims = {("claims", "", each.name): _but_for_attempts(each.spec) for each in world.users.claims}
-    things = [thing for each in world.users.resources if (thing := world.users.thing_of(each))]
-    return {"stored": {**versions, **claims}, "objects": {each: there(world.account, each) for each in things}}
+    versions = {key: body["metadata"]["resourceVersion"] for key, body in env.kube.objects.items()}
+    claims = {("claims", "", each.name): _without_create_attempt(each.spec) for each in env.users.claims}
+    refs = [ref for each in env.users.resources if (ref := env.users.managed_object(each))]
+    return {"stored": {**versions, **claims}, "objects": {each: find_object(env.account, each) for each in refs}}
 
 
-def _but_for_attempts(spec: Mapping[str, Any]) -> dict[str, Any]:
+def _without_create_attempt(spec: Mapping[str, Any]) -> dict[str, Any]:
     return {name: part for name, part in spec.items() if name != "mark"}
 
 
-def _judge(world: World, rules: Rules, resource: Object) -> None:
-    scene = _scene(world, rules, resource)
-    ready = _ready(resource)
+def _verify_resource(env: ModelEnvironment, invariants: Invariants, resource: Object) -> None:
+    state = _final_state(env, invariants, resource)
+    ready = _ready_condition(resource)
     assert ready is not None, f"nothing is told of {resource.key}"
-    paused = policies(resource).paused
+    paused = common_spec(resource).paused
     assert paused or ready.observed_generation == resource.generation, f"{resource.key} is not up to date: {ready}"
     if ready.status == "True":
-        faults = list(_untrue(scene)) if not paused else []
-        assert not faults, f"{resource.key} is Ready, but {faults}: {scene}"
+        violations = list(_ready_violations(state)) if not paused else []
+        assert not violations, f"{resource.key} is Ready, but {violations}: {state}"
     else:
-        just = JUST.get(Reason(ready.reason))
-        assert just is not None, f"{resource.key} ends as {ready}"
-        assert just(scene), f"{resource.key} says {ready}, but that isn't so: {scene}"
+        is_justified = REASON_CHECKS.get(Reason(ready.reason))
+        assert is_justified is not None, f"{resource.key} ends as {ready}"
+        assert is_justified(state), f"{resource.key} says {ready}, but that isn't so: {state}"
 
 
-def _scene(world: World, rules: Rules, resource: Object) -> Scene:
-    thing = _meant(world, resource)
-    claim = world.users.claim_of(thing) if thing else None
+def _final_state(env: ModelEnvironment, invariants: Invariants, resource: Object) -> FinalState:
+    ref = _described_object(env, resource)
+    claim = env.users.claim_of(ref) if ref else None
     spec = ClaimSpec.model_validate(claim.spec) if claim else None
-    object_ = there(world.account, thing) if thing else None
+    object_ = find_object(env.account, ref) if ref else None
     commented = object_ is not None and {resource.key} == {
-        each.get(object_.born) for each in (rules.makers, rules.commented)
+        each.get(object_.created_on) for each in (invariants.creators, invariants.commented)
     }
-    return Scene(world, resource, thing, object_, spec, commented)
+    return FinalState(env, resource, ref, object_, spec, commented)
 
 
-def _meant(world: World, resource: Object) -> Thing | None:
+def _described_object(env: ModelEnvironment, resource: Object) -> ModelObjectName | None:
     """Return the name of the object that the conditions describe.
 
     While the resource is terminating or a dependency is not ready, that is the claimed object, even if the spec now
     resolves to another name.
     """
-    told = {each.type: each.reason for each in get_conditions(resource)}
-    claims = (ClaimSpec.model_validate(each.spec) for each in world.users.claims)
-    owned = next((claimed_by(each) for each in claims if holder_of(each) == resource.key), None)
-    if owned and (resource.deleting or told.get("Synced") == Reason.DEPENDENCY_NOT_READY):
+    reasons = {each.type: each.reason for each in get_conditions(resource)}
+    claims = (ClaimSpec.model_validate(each.spec) for each in env.users.claims)
+    owned = next((claimed_object(each) for each in claims if holder_of(each) == resource.key), None)
+    if owned and (resource.deleting or reasons.get("Synced") == Reason.DEPENDENCY_NOT_READY):
         return owned
-    return world.users.thing_of(resource)
+    return env.users.managed_object(resource)
 
 
-def _ready(resource: Object) -> Condition | None:
+def _ready_condition(resource: Object) -> Condition | None:
     return next((each for each in get_conditions(resource) if each.type == "Ready"), None)
 
 
 def _is_ready(resource: Object) -> bool:
-    ready = _ready(resource)
+    ready = _ready_condition(resource)
     return ready is not None and ready.status == "True" and ready.observed_generation == resource.generation
 
 
-def _untrue(scene: Scene) -> Iterator[str]:
-    if scene.object_ is None:
+def _ready_violations(state: FinalState) -> Iterator[str]:
+    if state.object_ is None:
         yield "there is no such object"
-    if scene.resource.deleting:
+    if state.resource.deleting:
         yield "it is being deleted"
-    if policies(scene.resource).management_policies.observe_only:
+    if common_spec(state.resource).management_policies.observe_only:
         return
-    if not scene.proved:
+    if not state.owns_object:
         yield "nothing proves that its object is its own"
-    if scene.claim and scene.claim.in_flight:
+    if state.claim and state.claim.in_flight:
         yield "something is under way"
-    drifted = any(each.type == "DriftDetected" and each.status == "True" for each in get_conditions(scene.resource))
-    if scene.differing and not drifted:
-        yield f"{scene.differing} differ"
-    found = scene.object_
-    if found and scene.commented and found.comment in OUR_COMMENTS and "comment" not in scene.resource.spec:
+    drifted = any(each.type == "DriftDetected" and each.status == "True" for each in get_conditions(state.resource))
+    if state.differences and not drifted:
+        yield f"{state.differences} differ"
+    instance = state.object_
+    if instance and state.commented and instance.comment in OUR_COMMENTS and "comment" not in state.resource.spec:
         yield "its comment was sent, and left behind"

@@ -11,55 +11,55 @@ from freehold.snowflake.driver import Connection
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
 from freehold_devstack.snowflake.control_client import ControlApiError
-from tests.harness.endpoint import Endpoint
-from tests.model.account import OURS, ROLES, STATEMENTS, Wire
+from tests.harness.endpoint import EmulatorProcess
+from tests.model.account import OUR_ROLE, ROLES, SEED_STATEMENTS, SqlConnection
 
 USER, PASSWORD = "U", "correct horse battery staple"
 
-SEED = {
+REMOTE_SEED = {
     "accounts": [
         {
-            "roles": {role: dict(facts) for role, facts in ROLES.items()},
-            "users": {USER: {"password": PASSWORD, "roles": [OURS], "default_role": OURS}},
-            "statements": STATEMENTS,
+            "roles": {role: dict(settings) for role, settings in ROLES.items()},
+            "users": {USER: {"password": PASSWORD, "roles": [OUR_ROLE], "default_role": OUR_ROLE}},
+            "statements": SEED_STATEMENTS,
         }
     ]
 }
 
-_LIMIT = timedelta(seconds=60)
+_STATEMENT_TIMEOUT = timedelta(seconds=60)
 
 
-class Remote:
+class RemoteAccount:
     """An account in a shared emulator. Creating an instance drops the objects of earlier runs."""
 
-    def __init__(self, endpoint: Endpoint) -> None:
-        self._endpoint = endpoint
+    def __init__(self, emulator: EmulatorProcess) -> None:
+        self._emulator = emulator
         # Drop roles last, because dropping a role transfers its objects to another role.
         for kind in ("WAREHOUSE", "DATABASE", "ROLE"):
             for row in self.sql(f"SHOW {kind}S"):
                 if row["owner"] and row["name"] not in ROLES:
                     self.sql(f'DROP {kind} "{row["name"]}"', role=row["owner"])
-        self.sql(STATEMENTS[0])
+        self.sql(SEED_STATEMENTS[0])
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         try:
-            return list(self._endpoint.sql(statement, role))
+            return list(self._emulator.sql(statement, role))
         except ControlApiError:
             return []
 
-    async def connect(self) -> Wire:
-        endpoint = self._endpoint
+    async def connect(self) -> SqlConnection:
+        emulator = self._emulator
         credential = Password("Secret n/default", PASSWORD)
         settings = ConnectionSettings(
             provider="n/default",
             account="FREEHOLD-DEVSTACK",
-            host=endpoint.host,
-            port=endpoint.port,
+            host=emulator.host,
+            port=emulator.port,
             user=USER,
-            role=OURS,
+            role=OUR_ROLE,
             warehouse=None,
             credential=credential,
-            ca_bundle=endpoint.ca,
+            ca_bundle=emulator.ca,
         )
-        connection: Connection = (await Session.open(settings, "model", _LIMIT)).connection
+        connection: Connection = (await Session.open(settings, "model", _STATEMENT_TIMEOUT)).connection
         return connection

@@ -27,42 +27,42 @@ from freehold_controllers.reconciler.attempts import InFlightStatements
 from freehold_controllers.reconciler.holding import ClaimHandle
 from freehold_controllers.reconciler.remote import ExternalClient
 from freehold_controllers.reconciler.report import StatusWriter
-from tests.model.machine import Machine
-from tests.model.test_model import run
+from tests.model.machine import ReconcilerMachine
+from tests.model.test_model import run_machine
 
-_DAYS = 5000
+_MAX_RUNS = 5000
 """Runs after which a mutant counts as surviving. `make model` uses the same number."""
 
 
-async def _nothing(*_: object, **__: object) -> None:
+async def _skip_step(*_: object, **__: object) -> None:
     """Replace an asynchronous step with a no-op."""
 
 
-def _no(*_: object, **__: object) -> None:
+def _no_blocker(*_: object, **__: object) -> None:
     """Replace a check for blockers with one that finds none."""
 
 
-async def _tell_nobody(self: ClaimHandle, *_: object) -> None:
+async def _skip_pending_attempt(self: ClaimHandle, *_: object) -> None:
     """Record a create attempt as failed instead of pending."""
     await self._write(mark=CreateAttempt(attempt=1, outcome="refused"))
 
 
-def _at_any_time(subject: ReconcileInput, _view: ObservedState) -> bool:
+def _ignore_creation_time(subject: ReconcileInput, _view: ObservedState) -> bool:
     """Attribute an object to a pending create attempt regardless of its creation time."""
     return subject.claim is not None and has_pending_create(subject.claim)
 
 
-def _believing(subject: ReconcileInput, view: ObservedState | None) -> object:
+def _assume_absent(subject: ReconcileInput, view: ObservedState | None) -> object:
     """Decide on deletion as if an invisible object were proved absent."""
     return decide_deletion(subject, Absence.PROVED if view is Absence.UNPROVED else view)
 
 
-def _unpinned(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
+def _ignore_pinned_claims(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
     """Return the stale claims without any that block an identity change."""
     return replace(find_stale_claims(held, identities), pinned=())
 
 
-def _all_given_up(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
+def _drop_undeclared_columns(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
     """Drop undeclared columns as if they were listed in droppedColumns."""
     others = [name for name in live if name not in (spec.dropped_columns or ())]
     return evolution.diff_dropped_columns(
@@ -71,28 +71,32 @@ def _all_given_up(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) 
 
 
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
-    "a refused CREATE stays unknown": lambda: patch.object(ClaimHandle, "record_failed_attempt", _nothing),
-    "no look right before an ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _nothing),
+    "a refused CREATE stays unknown": lambda: patch.object(ClaimHandle, "record_failed_attempt", _skip_step),
+    "no look right before an ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _skip_step),
     "no look right before a DROP": lambda: patch.object(ExternalClient, "is_same_instance", lambda *_: True),
-    "no mark before a CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _tell_nobody),
-    "no intent before a DROP": lambda: patch.object(ClaimHandle, "record_intent", _nothing),
+    "no mark before a CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _skip_pending_attempt),
+    "no intent before a DROP": lambda: patch.object(ClaimHandle, "record_intent", _skip_step),
     "no wait for what may be under way": lambda: patch.object(InFlightStatements, "is_in_flight", lambda *_: False),
-    "whatever has the name is a lost CREATE's": lambda: patch.object(upkeep, "matches_pending_create", _at_any_time),
-    "what isn't seen is gone": lambda: patch.object(deletion, "decide_deletion", _believing),
-    "no wait for what is declared inside": lambda: patch.object(deletion, "check_children", _no),
-    "no look for what else is inside": lambda: patch.object(teardown, "check_contents", _nothing),
-    "another identity is as good": lambda: patch.object(ownership, "find_stale_claims", _unpinned),
-    "columns that nobody gave up are dropped": lambda: patch.object(evolution, "_diff_undeclared", _all_given_up),
-    "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _nothing),
+    "whatever has the name is a lost CREATE's": lambda: patch.object(
+        upkeep, "matches_pending_create", _ignore_creation_time
+    ),
+    "what isn't seen is gone": lambda: patch.object(deletion, "decide_deletion", _assume_absent),
+    "no wait for what is declared inside": lambda: patch.object(deletion, "check_children", _no_blocker),
+    "no look for what else is inside": lambda: patch.object(teardown, "check_contents", _skip_step),
+    "another identity is as good": lambda: patch.object(ownership, "find_stale_claims", _ignore_pinned_claims),
+    "columns that nobody gave up are dropped": lambda: patch.object(
+        evolution, "_diff_undeclared", _drop_undeclared_columns
+    ),
+    "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _skip_step),
 }
 """Patches by description of the injected bug."""
 
 
-def fate(mutant: str) -> str | None:
+def find_violation(mutant: str) -> str | None:
     """Return the first line of the invariant violation that a mutant causes, or None if it survives."""
     with MUTANTS[mutant]():
         try:
-            run(Machine, _DAYS, phases=(hypothesis.Phase.generate,))
+            run_machine(ReconcilerMachine, _MAX_RUNS, phases=(hypothesis.Phase.generate,))
         except AssertionError as error:
             return str(error).partition("\n")[0] or type(error).__name__
     return None
@@ -102,9 +106,9 @@ def main(chosen: Annotated[list[str] | None, typer.Argument(help="Which ones; by
     """Print the violation that each mutant causes, and fail if any survives."""
     survivors = 0
     for mutant in chosen or MUTANTS:
-        died_of = fate(mutant)
-        survivors += died_of is None
-        typer.echo(f"{mutant}: {died_of or 'SURVIVES'}")
+        violation = find_violation(mutant)
+        survivors += violation is None
+        typer.echo(f"{mutant}: {violation or 'SURVIVES'}")
     if survivors:
         raise typer.Exit(1)
 

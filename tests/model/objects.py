@@ -9,7 +9,7 @@ from typing import Any
 
 from freehold.identity import Identity, Name
 from freehold.kinds.registry import KINDS
-from tests.model.account import FACTS, OURS, Account, time_of
+from tests.model.account import ACCOUNT_FACTS, OUR_ROLE, SqlAccount, from_milliseconds
 
 FAMILIES = (("Warehouse",), ("AccountRole",), ("Database",), ("Database", "Schema"), ("Database", "Schema", "Table"))
 """Kinds that are declared together. Each kind is contained in the previous one."""
@@ -18,7 +18,7 @@ _BY_TYPE = {KINDS[name].object_type: name for family in FAMILIES for name in fam
 
 
 @dataclass(frozen=True, slots=True)
-class Thing:
+class ModelObjectName:
     """The kind and name of an object.
 
     Attributes:
@@ -29,7 +29,7 @@ class Thing:
     parts: tuple[str, ...]
 
     @classmethod
-    def read(cls, type_: str, name: str) -> Thing:
+    def parse(cls, type_: str, name: str) -> ModelObjectName:
         """Parse the object type and quoted name of a statement."""
         return cls(_BY_TYPE[type_], tuple(part.strip('"') for part in name.split(".")))
 
@@ -44,20 +44,20 @@ class Thing:
 
     @property
     def identity(self) -> Identity:
-        return Identity(FACTS.key, KINDS[self.kind].object_class, Name(self.parts))
+        return Identity(ACCOUNT_FACTS.key, KINDS[self.kind].object_class, Name(self.parts))
 
     @property
-    def containers(self) -> tuple[Thing, ...]:
+    def containers(self) -> tuple[ModelObjectName, ...]:
         """The database and schema that contain the object."""
         kinds = ("Database", "Schema")
-        return tuple(Thing(kinds[at], self.parts[: at + 1]) for at in range(len(self.parts) - 1))
+        return tuple(ModelObjectName(kinds[index], self.parts[: index + 1]) for index in range(len(self.parts) - 1))
 
-    def holds(self, other: Thing) -> bool:
+    def contains(self, other: ModelObjectName) -> bool:
         return self in other.containers
 
 
 @dataclass(frozen=True, slots=True)
-class Incarnation:
+class ObjectInstance:
     """An existing object.
 
     Attributes:
@@ -65,52 +65,54 @@ class Incarnation:
         columns: Name and type of each column of a table.
     """
 
-    born: datetime
+    created_on: datetime
     owner: str
     comment: str
     transient: bool
     columns: tuple[tuple[str, str], ...] = ()
 
 
-def there(account: Account, thing: Thing) -> Incarnation | None:
+def find_object(account: SqlAccount, ref: ModelObjectName) -> ObjectInstance | None:
     """Return the object with this name, or None."""
-    row = next((row for row in _shown(account, thing.type) if _parts(row) == thing.parts), None)
+    row = next((row for row in _show(account, ref.type) if _parts(row) == ref.parts), None)
     if row is None:
         return None
     transient = "TRANSIENT" in (*str(row.get("options") or "").split(", "), row.get("kind"))
-    described = account.sql(f"DESCRIBE TABLE {thing.name}") if thing.kind == "Table" else ()
+    described = account.sql(f"DESCRIBE TABLE {ref.name}") if ref.kind == "Table" else ()
     columns = tuple((str(each["name"]), str(each["type"])) for each in described)
-    return Incarnation(time_of(row["created_on"]), str(row["owner"]), str(row["comment"] or ""), transient, columns)
+    return ObjectInstance(
+        from_milliseconds(row["created_on"]), str(row["owner"]), str(row["comment"] or ""), transient, columns
+    )
 
 
-def inside(account: Account, thing: Thing) -> frozenset[str]:
+def list_contents(account: SqlAccount, ref: ModelObjectName) -> frozenset[str]:
     """Return the name and creation time of each object that this one contains or, for a role, owns."""
-    match thing.kind:
+    match ref.kind:
         case "AccountRole":
-            grants = account.sql(f"SHOW GRANTS TO ROLE {thing.name}")
+            grants = account.sql(f"SHOW GRANTS TO ROLE {ref.name}")
             return frozenset(f"{row['name']} {row['created_on']}" for row in grants if row["privilege"] == "OWNERSHIP")
         case "Database":
-            unmissed = ("INFORMATION_SCHEMA", "PUBLIC")
-            rows = [row for row in _shown(account, "SCHEMA") if row["name"] not in unmissed]
+            builtin = ("INFORMATION_SCHEMA", "PUBLIC")
+            rows = [row for row in _show(account, "SCHEMA") if row["name"] not in builtin]
         case "Schema":
-            rows = _shown(account, "TABLE")
+            rows = _show(account, "TABLE")
         case _:
             return frozenset()
-    found = [row for row in rows if _parts(row)[:-1] == thing.parts]
-    return frozenset(f"{row['name']} {row['created_on']}" for row in found)
+    children = [row for row in rows if _parts(row)[:-1] == ref.parts]
+    return frozenset(f"{row['name']} {row['created_on']}" for row in children)
 
 
-def sees_all(account: Account) -> bool:
+def sees_all(account: SqlAccount) -> bool:
     """Return True if Freehold's role can see every object."""
-    return may(account, "RESOLVE ALL")
+    return has_privilege(account, "RESOLVE ALL")
 
 
-def may(account: Account, privilege: str) -> bool:
+def has_privilege(account: SqlAccount, privilege: str) -> bool:
     """Return True if Freehold's role has an account-level privilege."""
-    return any(row["privilege"] == privilege for row in account.sql(f"SHOW GRANTS TO ROLE {OURS}"))
+    return any(row["privilege"] == privilege for row in account.sql(f"SHOW GRANTS TO ROLE {OUR_ROLE}"))
 
 
-def _shown(account: Account, type_: str) -> list[Mapping[str, Any]]:
+def _show(account: SqlAccount, type_: str) -> list[Mapping[str, Any]]:
     scope = " IN ACCOUNT" if type_ in ("SCHEMA", "TABLE") else ""
     return list(account.sql(f"SHOW {type_}S{scope}"))
 

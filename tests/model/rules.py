@@ -9,18 +9,18 @@ from freehold.claims import ClaimSpec
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key, Object
-from tests.model.account import OURS
-from tests.model.objects import Thing, inside, there
-from tests.model.statements import READS, Deed, Late, Witness
+from tests.model.account import OUR_ROLE
+from tests.model.objects import ModelObjectName, find_object, list_contents
+from tests.model.statements import READ_VERBS, DelayedStatement, ModelListener, WriteStatement
 from tests.model.users import PREFIX
-from tests.model.world import World
+from tests.model.world import ModelEnvironment
 
 
-def annotated(resource: Object, name: str) -> str | None:
+def get_annotation(resource: Object, name: str) -> str | None:
     return resource.annotations.get(PREFIX + name)
 
 
-def policies(resource: Object) -> SnowflakeSpec:
+def common_spec(resource: Object) -> SnowflakeSpec:
     """Return the common policy fields of a resource's spec."""
     return SnowflakeSpec.model_validate({k: v for k, v in resource.spec.items() if k in _COMMON})
 
@@ -32,25 +32,25 @@ def holder_of(claim: ClaimSpec) -> Key:
     return Key(claim.holder.kind, claim.holder.namespace, claim.holder.name)
 
 
-def claimed_by(claim: ClaimSpec) -> Thing:
+def claimed_object(claim: ClaimSpec) -> ModelObjectName:
     """Return the name of the claimed object."""
-    return Thing(claim.holder.kind, claim.identity.identity.parts)
+    return ModelObjectName(claim.holder.kind, claim.identity.identity.parts)
 
 
-def declared_inside(world: World, thing: Thing) -> list[str]:
+def declared_inside(env: ModelEnvironment, ref: ModelObjectName) -> list[str]:
     """Return the FQNs of objects inside this one that existing resources have claimed."""
-    claims = [ClaimSpec.model_validate(each.spec) for each in world.users.claims]
-    found = [each for each in claims if thing.holds(claimed_by(each)) and world.users.get(holder_of(each))]
-    return [each.identity.fqn for each in found]
+    claims = [ClaimSpec.model_validate(each.spec) for each in env.users.claims]
+    contained = [each for each in claims if ref.contains(claimed_object(each)) and env.users.get(holder_of(each))]
+    return [each.identity.fqn for each in contained]
 
 
-def left_on_purpose(world: World, resource: Object, claim: ClaimSpec) -> bool:
+def is_retained(env: ModelEnvironment, resource: Object, claim: ClaimSpec) -> bool:
     """Return True if the user wants to keep the object when its resource is deleted."""
-    spec, config = policies(resource), world.users.config_of(resource.key)
+    spec, config = common_spec(resource), env.users.config_of(resource.key)
     orphaned = (config.spec.get("deletion") or {}).get("default") == "Orphan"
     adopted = claim.evidence is not None and claim.evidence.how == "adopted"
     return (
-        annotated(resource, "abandon-on-delete") == "true"
+        get_annotation(resource, "abandon-on-delete") == "true"
         or config.annotations.get(f"{PREFIX}abandon-dependents") == "true"
         or spec.deletion_policy == "Orphan"
         or (spec.deletion_policy is None and orphaned)
@@ -59,7 +59,7 @@ def left_on_purpose(world: World, resource: Object, claim: ClaimSpec) -> bool:
     )
 
 
-class Rules(Witness):
+class Invariants(ModelListener):
     """Asserts the invariants as events occur.
 
     Attributes:
@@ -67,190 +67,194 @@ class Rules(Witness):
         commented: The resource that last set each object's comment, by the object's created_on.
     """
 
-    def __init__(self, world: World) -> None:
-        self._world = world
-        self.makers: dict[datetime, Key] = {}
+    def __init__(self, env: ModelEnvironment) -> None:
+        self._env = env
+        self.creators: dict[datetime, Key] = {}
         self.commented: dict[datetime, Key] = {}
-        self._forsaken: set[Thing] = set()
-        self._working_on: Object | None = None
+        self._retained: set[ModelObjectName] = set()
+        self._current: Object | None = None
         self._content: frozenset[str] = frozenset()
         self._absent = False
-        self._unknown: frozenset[str] = frozenset()
-        self._refused: set[str] = set()
+        self._pending_at_start: frozenset[str] = frozenset()
+        self._failed_creates: set[str] = set()
 
-    def begin(self, key: Key) -> None:
+    def begin_reconcile(self, key: Key) -> None:
         """Record the state at the start of a reconcile."""
-        self._working_on = found = self._world.users.get(key)
-        thing = self._world.users.thing_of(found) if found else None
-        self._content = inside(self._world.account, thing) if thing else frozenset()
+        self._current = resource = self._env.users.get(key)
+        ref = self._env.users.managed_object(resource) if resource else None
+        self._content = list_contents(self._env.account, ref) if ref else frozenset()
         self._absent = False
-        self._unknown = self._unknown_to(key)
-        self._refused.clear()
+        self._pending_at_start = self._pending_creates(key)
+        self._failed_creates.clear()
 
-    def ended(self, key: Key, *, answered: bool) -> None:
+    def end_reconcile(self, key: Key, *, fault_free: bool) -> None:
         """Check the invariants at the end of a reconcile.
 
         Args:
             fault_free: True if no request of the reconcile had a fault.
         """
-        new = self._unknown_to(key) - self._unknown
-        assert not (answered and new & self._refused), f"{key} doesn't know what has come of a CREATE that was refused"
+        new = self._pending_creates(key) - self._pending_at_start
+        assert not (fault_free and new & self._failed_creates), (
+            f"{key} doesn't know what has come of a CREATE that was refused"
+        )
 
-    def _unknown_to(self, key: Key) -> frozenset[str]:
+    def _pending_creates(self, key: Key) -> frozenset[str]:
         """Return the FQNs for which a resource has a create attempt with an unknown outcome."""
-        claims = [ClaimSpec.model_validate(each.spec) for each in self._world.users.claims]
-        mine = [each for each in claims if holder_of(each) == key and each.mark and each.mark.since]
-        return frozenset(each.identity.fqn for each in mine)
+        claims = [ClaimSpec.model_validate(each.spec) for each in self._env.users.claims]
+        pending = [each for each in claims if holder_of(each) == key and each.mark and each.mark.since]
+        return frozenset(each.identity.fqn for each in pending)
 
     # --- Statements ---
 
-    def asked(self, text: str) -> None:
-        found = self._working_on
-        assert found is not None, f"nobody asked for {text}"
-        reads, spec = text.startswith(READS), policies(found)
-        if found.deleting:
-            thing = self._world.users.thing_of(found)
-            self._absent |= thing is None or there(self._world.account, thing) is None
-            assert annotated(found, "abandon-on-delete") != "true", f"abandoned, and yet {text}"
-            assert reads or not self._world.users.terminates(found.kind), f"its kind goes, and yet {text}"
+    def on_statement(self, text: str) -> None:
+        resource = self._current
+        assert resource is not None, f"nobody asked for {text}"
+        reads, spec = text.startswith(READ_VERBS), common_spec(resource)
+        if resource.deleting:
+            ref = self._env.users.managed_object(resource)
+            self._absent |= ref is None or find_object(self._env.account, ref) is None
+            assert get_annotation(resource, "abandon-on-delete") != "true", f"abandoned, and yet {text}"
+            assert reads or not self._env.users.is_crd_terminating(resource.kind), f"its kind goes, and yet {text}"
         else:
             assert not spec.paused, f"paused, and yet {text}"
         assert reads or not (spec.paused or spec.management_policies.observe_only), f"only to look, and yet {text}"
-        assert reads or not self._world.read_only, f"in mode ReadOnly {text}"
+        assert reads or not self._env.read_only, f"in mode ReadOnly {text}"
 
-    def statement(self, deed: Deed) -> None:
-        assert not self._under_way("DROP", deed.thing), f"{deed} before a lost DROP is over"
-        claim = self._claim(deed.thing)
-        assert claim is not None, f"no claim for {deed}"
-        assert holder_of(claim) == deed.sender, f"{deed} although {claim.holder} holds the claim"
-        object_ = there(self._world.account, deed.thing)
-        proved = claim.evidence.created_on if claim.evidence else None
-        if object_ is not None and "COMMENT =" in deed.text:
-            self.commented[object_.born] = deed.sender
-        if deed.verb == "CREATE":
-            others = self._owned(deed.sender) - {deed.thing}
-            assert not others, f"{deed}, and yet its resource owns {others}"
-            altering = deed.text.startswith("CREATE OR ALTER")
-            assert altering or re.match(rf"CREATE (TRANSIENT )?{deed.thing.type} \"", deed.text), deed
-            assert altering or (claim.mark and claim.mark.since), f"{deed} without a mark"
+    def on_write(self, write: WriteStatement) -> None:
+        assert not self._is_in_flight("DROP", write.ref), f"{write} before a lost DROP is over"
+        claim = self._get_claim(write.ref)
+        assert claim is not None, f"no claim for {write}"
+        assert holder_of(claim) == write.sender, f"{write} although {claim.holder} holds the claim"
+        object_ = find_object(self._env.account, write.ref)
+        owned_created_on = claim.evidence.created_on if claim.evidence else None
+        if object_ is not None and "COMMENT =" in write.text:
+            self.commented[object_.created_on] = write.sender
+        if write.verb == "CREATE":
+            others = self._owned(write.sender) - {write.ref}
+            assert not others, f"{write}, and yet its resource owns {others}"
+            altering = write.text.startswith("CREATE OR ALTER")
+            assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
+            assert altering or (claim.mark and claim.mark.since), f"{write} without a mark"
             if not altering:
-                self._refused.add(claim.identity.fqn)
+                self._failed_creates.add(claim.identity.fqn)
                 return
         if object_ is not None:
-            assert object_.born == proved, f"{deed} would hit what isn't proved to be ours"
-        if deed.verb == "DROP":
-            meant = claim.intent and claim.intent.created_on
-            assert meant == proved, f"{deed} without an intent"
-            self._may_go(deed)
-        for column in re.findall(r'DROP COLUMN "(\w+)"', deed.text):
-            assert self._working_on is not None
-            assert column in self._working_on.spec.get("droppedColumns", ()), f"{deed} was asked for by nobody"
+            assert object_.created_on == owned_created_on, f"{write} would hit what isn't proved to be ours"
+        if write.verb == "DROP":
+            intended = claim.intent and claim.intent.created_on
+            assert intended == owned_created_on, f"{write} without an intent"
+            self._check_drop(write)
+        for column in re.findall(r'DROP COLUMN "(\w+)"', write.text):
+            assert self._current is not None
+            assert column in self._current.spec.get("droppedColumns", ()), f"{write} was asked for by nobody"
 
-    def _may_go(self, deed: Deed) -> None:
+    def _check_drop(self, write: WriteStatement) -> None:
         """Assert that a DROP removes no declared objects, and no other contents unless it is forced."""
-        declared = declared_inside(self._world, deed.thing)
-        assert not declared, f"{deed} takes along what others have declared: {declared}"
-        assert self._working_on is not None
-        forced = annotated(self._working_on, "force-destroy") == "true" and deed.thing.kind != "AccountRole"
+        declared = declared_inside(self._env, write.ref)
+        assert not declared, f"{write} takes along what others have declared: {declared}"
+        assert self._current is not None
+        forced = get_annotation(self._current, "force-destroy") == "true" and write.ref.kind != "AccountRole"
         # Objects created during the reconcile race with the DROP, which is unavoidable.
-        lost = () if forced else self._content & inside(self._world.account, deed.thing)
-        assert not lost, f"{deed} takes along {lost}"
+        lost = () if forced else self._content & list_contents(self._env.account, write.ref)
+        assert not lost, f"{write} takes along {lost}"
 
-    def created(self, deed: Deed) -> None:
-        object_ = there(self._world.account, deed.thing)
+    def on_created(self, write: WriteStatement) -> None:
+        object_ = find_object(self._env.account, write.ref)
         assert object_ is not None
-        self._refused.discard(deed.thing.identity.fqn)
-        self.makers.setdefault(object_.born, deed.sender)
-        if "COMMENT =" in deed.text:
-            self.commented[object_.born] = deed.sender
+        self._failed_creates.discard(write.ref.identity.fqn)
+        self.creators.setdefault(object_.created_on, write.sender)
+        if "COMMENT =" in write.text:
+            self.commented[object_.created_on] = write.sender
 
-    def arrives(self, late: Late) -> None:
-        deed, account = late.deed, self._world.account
-        now = there(account, deed.thing)
-        if deed.verb == "DROP" and now and now != late.meant:
-            assert now.born not in self.makers or (late.meant and now.born == late.meant.born), f"late {deed}: {now}"
-        arrives = now is None and all(there(account, each) for each in deed.thing.containers)
-        if deed.verb == "CREATE" and arrives and deed.thing not in self._forsaken:
-            claim = self._claim(deed.thing)
-            assert claim is not None, f"nobody would know of what a late {deed} makes"
-            assert claim.mark, f"nobody would take what a late {deed} makes for ours"
-            assert claim.mark.since or claim.evidence, f"nobody would take what a late {deed} makes for ours"
+    def on_late_arrival(self, delayed: DelayedStatement) -> None:
+        write, account = delayed.write, self._env.account
+        current = find_object(account, write.ref)
+        if write.verb == "DROP" and current and current != delayed.intended:
+            assert current.created_on not in self.creators or (
+                delayed.intended and current.created_on == delayed.intended.created_on
+            ), f"late {write}: {current}"
+        creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
+        if write.verb == "CREATE" and creates_object and write.ref not in self._retained:
+            claim = self._get_claim(write.ref)
+            assert claim is not None, f"nobody would know of what a late {write} makes"
+            assert claim.mark, f"nobody would take what a late {write} makes for ours"
+            assert claim.mark.since or claim.evidence, f"nobody would take what a late {write} makes for ours"
 
     # --- Claims ---
 
-    def claim(self, before: Object | None, after: Object | None) -> None:
-        was = ClaimSpec.model_validate(before.spec) if before else None
-        now = ClaimSpec.model_validate(after.spec) if after else None
-        if was and now and was.holder.key != now.holder.key:
-            self._changes_hands(was, now)
-        elif now and now.evidence and (was is None or was.evidence != now.evidence):
-            self._proved(was, now)
-        elif was and now is None:
-            self._given_up(was)
+    def on_claim_write(self, before: Object | None, after: Object | None) -> None:
+        old = ClaimSpec.model_validate(before.spec) if before else None
+        new = ClaimSpec.model_validate(after.spec) if after else None
+        if old and new and old.holder.key != new.holder.key:
+            self._check_holder_change(old, new)
+        elif new and new.evidence and (old is None or old.evidence != new.evidence):
+            self._check_ownership_proof(old, new)
+        elif old and new is None:
+            self._check_release(old)
 
-    def _changes_hands(self, was: ClaimSpec, now: ClaimSpec) -> None:
-        holder = self._world.users.get(holder_of(was))
-        if holder is None or not was.may_own_object:
-            assert not now.may_own_object, f"{now.holder} has taken what is known of {was.holder}'s object"
+    def _check_holder_change(self, old: ClaimSpec, new: ClaimSpec) -> None:
+        holder = self._env.users.get(holder_of(old))
+        if holder is None or not old.may_own_object:
+            assert not new.may_own_object, f"{new.holder} has taken what is known of {old.holder}'s object"
             return
-        assert annotated(holder, "hand-over-to") == now.holder.namespaced_name, (
-            f"{was.holder} has lost its claim to {now.holder}"
+        assert get_annotation(holder, "hand-over-to") == new.holder.namespaced_name, (
+            f"{old.holder} has lost its claim to {new.holder}"
         )
-        assert now.evidence == was.evidence, f"{now.holder} isn't told how its object came to be ours"
+        assert new.evidence == old.evidence, f"{new.holder} isn't told how its object came to be ours"
 
-    def _proved(self, was: ClaimSpec | None, now: ClaimSpec) -> None:
-        evidence, key = now.evidence, holder_of(now)
-        assert evidence is not None
-        object_ = there(self._world.account, claimed_by(now))
-        resource = self._world.users.get(key)
-        if evidence.how == "adopted":
+    def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
+        ownership, key = new.evidence, holder_of(new)
+        assert ownership is not None
+        object_ = find_object(self._env.account, claimed_object(new))
+        resource = self._env.users.get(key)
+        if ownership.how == "adopted":
             assert resource is not None
-            wanted = policies(resource).management_policies.adoption_policy == "adopt"
-            assert wanted, f"{key} has adopted what it was told to leave alone"
+            may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
+            assert may_adopt, f"{key} has adopted what it was told to leave alone"
             return
-        unknown = was is not None and was.mark is not None and was.mark.since
-        owned = object_ is None or object_.born != evidence.created_on or object_.owner == OURS
-        by_mark = bool(unknown and evidence.created_on >= unknown and owned)
-        assert self.makers.get(evidence.created_on) == key or by_mark, f"{key} says that it made what it didn't"
+        pending_since = old is not None and old.mark is not None and old.mark.since
+        owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
+        by_attempt = bool(pending_since and ownership.created_on >= pending_since and owned)
+        assert self.creators.get(ownership.created_on) == key or by_attempt, f"{key} says that it made what it didn't"
 
-    def _given_up(self, was: ClaimSpec) -> None:
-        key, thing = holder_of(was), claimed_by(was)
-        resource = self._world.users.get(key)
-        wanted = resource is not None and left_on_purpose(self._world, resource, was)
-        if wanted:
-            self._forsaken.add(thing)
+    def _check_release(self, old: ClaimSpec) -> None:
+        key, ref = holder_of(old), claimed_object(old)
+        resource = self._env.users.get(key)
+        retained = resource is not None and is_retained(self._env, resource, old)
+        if retained:
+            self._retained.add(ref)
             return
-        self._forsaken.discard(thing)
-        if was.mark and was.mark.since:
-            assert not self._under_way("CREATE", thing), f"{key} has let go of what is about to be its own"
-        object_ = there(self._world.account, thing)
+        self._retained.discard(ref)
+        if old.mark and old.mark.since:
+            assert not self._is_in_flight("CREATE", ref), f"{key} has let go of what is about to be its own"
+        object_ = find_object(self._env.account, ref)
         # An external UNDROP after our observation is also an unavoidable race.
-        if object_ and was.evidence and not self._absent:
-            assert object_.born != was.evidence.created_on, f"{key} has let go of what is its own"
-        if object_ and was.mark and was.mark.since and self.makers.get(object_.born) == key:
-            assert object_.owner != OURS, f"{key} has let go of what its lost CREATE has made"
+        if object_ and old.evidence and not self._absent:
+            assert object_.created_on != old.evidence.created_on, f"{key} has let go of what is its own"
+        if object_ and old.mark and old.mark.since and self.creators.get(object_.created_on) == key:
+            assert object_.owner != OUR_ROLE, f"{key} has let go of what its lost CREATE has made"
 
     # --- Resources ---
 
-    def released(self, resource: Object) -> None:
+    def on_finalizer_removed(self, resource: Object) -> None:
         # A new resource with the same name has not set any comment yet.
-        self.commented = {born: key for born, key in self.commented.items() if key != resource.key}
-        if self._world.users.terminates(resource.kind):
+        self.commented = {created_on: key for created_on, key in self.commented.items() if key != resource.key}
+        if self._env.users.is_crd_terminating(resource.kind):
             return
-        for each in self._world.users.claims:
+        for each in self._env.users.claims:
             claim = ClaimSpec.model_validate(each.spec)
             assert holder_of(claim) != resource.key or not claim.may_own_object, (
                 f"{resource.key} went before {each.spec}"
             )
 
-    def _under_way(self, verb: str, thing: Thing) -> bool:
-        return any((each.deed.verb, each.deed.thing) == (verb, thing) for each in self._world.late)
+    def _is_in_flight(self, verb: str, ref: ModelObjectName) -> bool:
+        return any((each.write.verb, each.write.ref) == (verb, ref) for each in self._env.delayed)
 
-    def _owned(self, key: Key) -> set[Thing]:
+    def _owned(self, key: Key) -> set[ModelObjectName]:
         """Return the objects that a resource may own according to its claims."""
-        claims = [ClaimSpec.model_validate(each.spec) for each in self._world.users.claims]
-        return {claimed_by(each) for each in claims if holder_of(each) == key and each.may_own_object}
+        claims = [ClaimSpec.model_validate(each.spec) for each in self._env.users.claims]
+        return {claimed_object(each) for each in claims if holder_of(each) == key and each.may_own_object}
 
-    def _claim(self, thing: Thing) -> ClaimSpec | None:
-        found = self._world.users.claim_of(thing)
-        return ClaimSpec.model_validate(found.spec) if found else None
+    def _get_claim(self, ref: ModelObjectName) -> ClaimSpec | None:
+        obj = self._env.users.claim_of(ref)
+        return ClaimSpec.model_validate(obj.spec) if obj else None

@@ -15,16 +15,16 @@ from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
-from tests.model.account import FACTS, Account, Wire
-from tests.model.objects import Incarnation, Thing
+from tests.model.account import ACCOUNT_FACTS, SqlAccount, SqlConnection
+from tests.model.objects import ModelObjectName, ObjectInstance
 
-READS = ("SHOW", "SELECT", "DESCRIBE")
+READ_VERBS = ("SHOW", "SELECT", "DESCRIBE")
 
 _WRITE = re.compile(r'(\w+)(?: OR ALTER)?(?: TRANSIENT)? (WAREHOUSE|DATABASE|SCHEMA|TABLE|ROLE) ("\w+"(?:\."\w+")*)')
 
 
 @dataclass(frozen=True, slots=True)
-class Deed:
+class WriteStatement:
     """A write statement sent by the controller.
 
     Attributes:
@@ -34,23 +34,28 @@ class Deed:
     """
 
     verb: str
-    thing: Thing
+    ref: ModelObjectName
     sender: Key
     text: str
 
     @classmethod
-    def read(cls, text: str, query_tag: str) -> Deed | None:
+    def parse(cls, text: str, query_tag: str) -> WriteStatement | None:
         """Parse a statement. Return None for a read."""
-        if text.startswith(READS):
+        if text.startswith(READ_VERBS):
             return None
-        found = _WRITE.match(text)
-        assert found, f"what is {text}?"
+        matched = _WRITE.match(text)
+        assert matched, f"what is {text}?"
         tag = json.loads(query_tag)
-        return cls(found[1], Thing.read(found[2], found[3]), Key(tag["kind"], tag["namespace"], tag["name"]), text)
+        return cls(
+            matched[1],
+            ModelObjectName.parse(matched[2], matched[3]),
+            Key(tag["kind"], tag["namespace"], tag["name"]),
+            text,
+        )
 
 
 @dataclass(frozen=True, slots=True)
-class Late:
+class DelayedStatement:
     """A statement that is still in flight after its sender stopped waiting for the response.
 
     Attributes:
@@ -59,62 +64,62 @@ class Late:
         intended: The object that existed when the statement was sent.
     """
 
-    deed: Deed
-    carry_out: Callable[[], Coroutine[Any, Any, StatementResult]]
-    until: float
-    meant: Incarnation | None
+    write: WriteStatement
+    deliver: Callable[[], Coroutine[Any, Any, StatementResult]]
+    deadline: float
+    intended: ObjectInstance | None
 
 
-class Witness:
+class ModelListener:
     """Receives the model's events. Subclasses check invariants."""
 
-    def statement(self, deed: Deed) -> None:
+    def on_write(self, write: WriteStatement) -> None:
         """Called before a write statement is executed."""
 
-    def asked(self, text: str) -> None:
+    def on_statement(self, text: str) -> None:
         """Called before any statement is sent."""
 
-    def created(self, deed: Deed) -> None:
+    def on_created(self, write: WriteStatement) -> None:
         """Called after a CREATE succeeds."""
 
-    def arrives(self, late: Late) -> None:
+    def on_late_arrival(self, delayed: DelayedStatement) -> None:
         """Called before a delayed statement is executed."""
 
-    def claim(self, before: Object | None, after: Object | None) -> None:
+    def on_claim_write(self, before: Object | None, after: Object | None) -> None:
         """Called when a claim is written."""
 
-    def released(self, resource: Object) -> None:
+    def on_finalizer_removed(self, resource: Object) -> None:
         """Called when Freehold's finalizer is removed."""
 
 
-Execute = Callable[[Wire, Sql, str], Coroutine[Any, Any, StatementResult]]
+ExecuteHook = Callable[[SqlConnection, Sql, str], Coroutine[Any, Any, StatementResult]]
 """Hook that executes a statement with its query tag on a connection, and may inject faults."""
 
 
-class Watched:
+class InterceptedConnection:
     """A connection that passes every statement through an `ExecuteHook`."""
 
     lost = False
 
-    def __init__(self, wire: Wire, execute: Execute) -> None:
-        self._wire, self._execute = wire, execute
+    def __init__(self, connection: SqlConnection, execute: ExecuteHook) -> None:
+        self._connection, self._execute = connection, execute
 
     async def execute(
         self, statement: Sql, query_tag: str | None = None, _limit: timedelta | None = None
     ) -> StatementResult:
-        return await self._execute(self._wire, statement, query_tag or "")
+        return await self._execute(self._connection, statement, query_tag or "")
 
     async def close(self) -> None:
-        await self._wire.close()
+        await self._connection.close()
 
 
-class Client(SnowflakeClient):
+class InterceptedClient(SnowflakeClient):
     """The real Snowflake client on top of intercepted connections."""
 
-    def __init__(self, account: Account, execute: Execute, clock: Callable[[], float]) -> None:
+    def __init__(self, account: SqlAccount, execute: ExecuteHook, clock: Callable[[], float]) -> None:
         super().__init__("model", clock=clock)
         self._account, self._execute = account, execute
 
     async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # overrides the base class
-        wire = await self._account.connect()
-        return Session(Watched(wire, self._execute), FACTS)  # type: ignore[arg-type]  # duck-typed
+        connection = await self._account.connect()
+        return Session(InterceptedConnection(connection, self._execute), ACCOUNT_FACTS)  # type: ignore[arg-type]  # duck-typed

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tests.model.account import OURS, Account
-from tests.model.objects import Thing
+from tests.model.account import OUR_ROLE, SqlAccount
+from tests.model.objects import ModelObjectName
 
 ADMIN = "ACCOUNTADMIN"
 
-DEEDS: Mapping[str, tuple[tuple[str, str], ...]] = {
+EXTERNAL_CHANGES: Mapping[str, tuple[tuple[str, str], ...]] = {
     "alters": (("ALTER {type} {name} SET COMMENT = 'theirs'", ADMIN),),
     "drops": (("DROP {type} {name}", ADMIN),),
     "undrops": (("UNDROP {type} {name}", ADMIN),),
     "drops and undrops": (("DROP {type} {name}", ADMIN), ("UNDROP {type} {name}", ADMIN)),
     "creates": (("CREATE {type} {name}{body} COMMENT = 'theirs'", ADMIN),),
-    "creates in our role": (("CREATE {type} {name}{body} COMMENT = 'theirs'", OURS),),
+    "creates in our role": (("CREATE {type} {name}{body} COMMENT = 'theirs'", OUR_ROLE),),
     "replaces": (("DROP {type} {name}", ADMIN), ("CREATE {type} {name}{body} COMMENT = 'theirs'", ADMIN)),
-    "replaces in our role": (("CREATE OR REPLACE {type} {name}{body} COMMENT = 'theirs'", OURS),),
+    "replaces in our role": (("CREATE OR REPLACE {type} {name}{body} COMMENT = 'theirs'", OUR_ROLE),),
     "takes ownership": (("GRANT OWNERSHIP ON {type} {name} TO ROLE S REVOKE CURRENT GRANTS", ADMIN),),
     "hides it from us": (
         ("GRANT OWNERSHIP ON {type} {name} TO ROLE S REVOKE CURRENT GRANTS", ADMIN),
@@ -53,17 +53,17 @@ REPLACEMENTS = ("replaces", "replaces in our role", "drops and undrops", "drops"
 """The most harmful changes between two observations."""
 
 
-def act(account: Account, deed: str, thing: Thing) -> None:
+def apply_external_change(account: SqlAccount, change: str, ref: ModelObjectName) -> None:
     """Apply an external change to an object, ignoring statements that Snowflake rejects."""
-    last = thing.parts[-1]
-    words = {
-        "type": thing.type,
-        "name": thing.name,
-        "away": Thing(thing.kind, (*thing.parts[:-1], f"{last}_AWAY")).name,
-        "inside": Thing(thing.kind, (*thing.parts, "THEIRS")).name,
+    last = ref.parts[-1]
+    placeholders = {
+        "type": ref.type,
+        "name": ref.name,
+        "away": ModelObjectName(ref.kind, (*ref.parts[:-1], f"{last}_AWAY")).name,
+        "inside": ModelObjectName(ref.kind, (*ref.parts, "THEIRS")).name,
         "own": f'"OF_{last}"',
         "last": last,
-        "body": ' ("ID" NUMBER(38,0))' if thing.kind == "Table" else "",
+        "body": ' ("ID" NUMBER(38,0))' if ref.kind == "Table" else "",
     }
-    for statement, role in DEEDS[deed]:
-        account.sql(statement.format(**words), role.format(**words))
+    for statement, role in EXTERNAL_CHANGES[change]:
+        account.sql(statement.format(**placeholders), role.format(**placeholders))

@@ -7,37 +7,37 @@ from operator import methodcaller as step
 
 import pytest
 
-from tests.model.choices import ID, NOTE, Then
-from tests.model.machine import Machine
+from tests.model.choices import ID, NOTE, FollowUp
+from tests.model.machine import ReconcilerMachine
 from tests.model.mutants import MUTANTS
 from tests.model.objects import FAMILIES
-from tests.model.trouble import What
+from tests.model.trouble import FaultType
 
-Step = Callable[[Machine], object]
+Step = Callable[[ReconcilerMachine], object]
 
 
-def begin(kind: str, then: Then = True, taken: str | None = None) -> Step:
+def begin(kind: str, then: FollowUp = True, taken: str | None = None) -> Step:
     (family,) = (each for each in FAMILIES if each[-1] == kind)
     return step("begin", family=family, taken=taken, spec={}, then=then)
 
 
-def delete(then: Then = True, *, up: int = 0, forced: bool = False) -> Step:
+def delete(then: FollowUp = True, *, up: int = 0, forced: bool = False) -> Step:
     return step("delete", up=up, place="a", forced=forced, then=then)
 
 
-def stranger(deed: str) -> Step:
-    return step("stranger", up=0, place="a", name="W", deed=deed, then=False)
+def external_change(change: str) -> Step:
+    return step("stranger", up=0, place="a", name="W", deed=change, then=False)
 
 
 def replaced(at: int, *, going: bool) -> Step:
     return step("interrupt", up=0, at=at, deed="replaces in our role", going=going, comment="c")
 
 
-def first_statement(what: What) -> Then:
-    return ((-1, what.value, "alters"),)
+def first_statement(fault_type: FaultType) -> FollowUp:
+    return ((-1, fault_type.value, "alters"),)
 
 
-DAYS: Mapping[str, Sequence[Step]] = {
+SCENARIOS: Mapping[str, Sequence[Step]] = {
     "a refused CREATE stays unknown": [begin("Warehouse", taken="creates")],
     "no look right before an ALTER": [begin("Warehouse"), replaced(5, going=False)],
     "no look right before a DROP": [begin("Warehouse"), replaced(-1, going=True)],
@@ -45,15 +45,15 @@ DAYS: Mapping[str, Sequence[Step]] = {
     "no intent before a DROP": [begin("Warehouse"), delete()],
     "no wait for what may be under way": [
         begin("Warehouse"),
-        delete(first_statement(What.DEATH_THEN_LATE)),
+        delete(first_statement(FaultType.CRASH_THEN_LATE)),
         step("reconcile_all"),
     ],
     "whatever has the name is a lost CREATE's": [
-        begin("Warehouse", first_statement(What.DEATH_BEFORE), taken="creates in our role")
+        begin("Warehouse", first_statement(FaultType.CRASH_BEFORE), taken="creates in our role")
     ],
-    "what isn't seen is gone": [begin("Warehouse"), stranger("hides it from us"), delete()],
+    "what isn't seen is gone": [begin("Warehouse"), external_change("hides it from us"), delete()],
     "no wait for what is declared inside": [begin("Schema"), delete(up=1, forced=True)],
-    "no look for what else is inside": [begin("Database"), stranger("fills"), delete()],
+    "no look for what else is inside": [begin("Database"), external_change("fills"), delete()],
     "another identity is as good": [begin("Schema"), step("move", up=1, then=True)],
     "columns that nobody gave up are dropped": [
         begin("Table"),
@@ -63,10 +63,10 @@ DAYS: Mapping[str, Sequence[Step]] = {
 }
 
 
-def play(day: Sequence[Step]) -> None:
-    machine = Machine()
+def run_scenario(steps: Sequence[Step]) -> None:
+    machine = ReconcilerMachine()
     try:
-        for each in day:
+        for each in steps:
             each(machine)
     finally:
         machine.teardown()
@@ -74,6 +74,6 @@ def play(day: Sequence[Step]) -> None:
 
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
-    play(DAYS[mutant])
+    run_scenario(SCENARIOS[mutant])
     with MUTANTS[mutant](), pytest.raises(AssertionError):
-        play(DAYS[mutant])
+        run_scenario(SCENARIOS[mutant])

@@ -9,30 +9,30 @@ from enum import StrEnum
 from freehold.kube.errors import Conflict, Unavailable
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError, Unreachable
-from tests.unit.reconciler.world import Died, Fuse
+from tests.unit.reconciler.world import CrashPoint, ProcessCrashed
 
 
-class What(StrEnum):
+class FaultType(StrEnum):
     """Type of a fault. A crash or timeout occurs before or after the request is executed, or the request arrives late."""
 
-    DEATH_BEFORE = "death before"
-    DEATH_AFTER = "death after"
-    DEATH_THEN_LATE = "death, and it arrives late"
-    SILENCE_BEFORE = "no answer, and it never arrives"
-    SILENCE_AFTER = "no answer after it"
-    SILENCE_THEN_LATE = "no answer, and it arrives late"
-    REFUSAL = "refusal"
-    NO_LOGIN = "no log-in"
-    STRANGER = "stranger before"
+    CRASH_BEFORE = "death before"
+    CRASH_AFTER = "death after"
+    CRASH_THEN_LATE = "death, and it arrives late"
+    TIMEOUT_BEFORE = "no answer, and it never arrives"
+    TIMEOUT_AFTER = "no answer after it"
+    TIMEOUT_THEN_LATE = "no answer, and it arrives late"
+    REJECTED = "refusal"
+    LOGIN_FAILED = "no log-in"
+    EXTERNAL_CHANGE = "stranger before"
 
 
-_DEATHS = frozenset({What.DEATH_BEFORE, What.DEATH_AFTER, What.DEATH_THEN_LATE})
-_LATE = frozenset({What.DEATH_THEN_LATE, What.SILENCE_THEN_LATE})
-_AFTER = frozenset({What.DEATH_AFTER, What.SILENCE_AFTER})
+_CRASHES = frozenset({FaultType.CRASH_BEFORE, FaultType.CRASH_AFTER, FaultType.CRASH_THEN_LATE})
+_LATE = frozenset({FaultType.CRASH_THEN_LATE, FaultType.TIMEOUT_THEN_LATE})
+_AFTER = frozenset({FaultType.CRASH_AFTER, FaultType.TIMEOUT_AFTER})
 
 
 @dataclass(frozen=True)
-class Fault:
+class RequestFault:
     """One fault.
 
     Attributes:
@@ -42,42 +42,42 @@ class Fault:
     """
 
     at: int
-    what: What
-    stranger: Callable[[], None] = lambda: None
+    fault_type: FaultType
+    external_change: Callable[[], None] = lambda: None
 
 
-class Trouble(Fuse):
+class FaultInjector(CrashPoint):
     """Injects the faults of one reconcile.
 
     Attributes:
         triggered: True once a request has failed or lost its response.
     """
 
-    def __init__(self, *faults: Fault) -> None:
+    def __init__(self, *faults: RequestFault) -> None:
         super().__init__(at=0, done=False)
-        self.struck = False
-        self._strangers = [each for each in faults if each.what is What.STRANGER]
-        self._faults = [each for each in faults if each.what is not What.STRANGER]
+        self.triggered = False
+        self._external_changes = [each for each in faults if each.fault_type is FaultType.EXTERNAL_CHANGE]
+        self._faults = [each for each in faults if each.fault_type is not FaultType.EXTERNAL_CHANGE]
         self._written = self._sent = 0
-        self._now: What | None = None
+        self._active: FaultType | None = None
 
     # --- Hooks for requests to the in-memory API server ---
 
     def before(self) -> None:
         self._begin(writes=False)
-        match self._now:
-            case What.SILENCE_BEFORE | What.SILENCE_THEN_LATE | What.NO_LOGIN:
+        match self._active:
+            case FaultType.TIMEOUT_BEFORE | FaultType.TIMEOUT_THEN_LATE | FaultType.LOGIN_FAILED:
                 raise Unavailable(0, "", "no answer")
-            case What.REFUSAL:
+            case FaultType.REJECTED:
                 raise Conflict(409, "Conflict", "it has been modified")
-            case What.DEATH_BEFORE | What.DEATH_THEN_LATE:
-                raise Died
+            case FaultType.CRASH_BEFORE | FaultType.CRASH_THEN_LATE:
+                raise ProcessCrashed
 
     def after(self) -> None:
         self._written += 1
-        if self._now is What.DEATH_AFTER:
-            raise Died
-        if self._now is What.SILENCE_AFTER:
+        if self._active is FaultType.CRASH_AFTER:
+            raise ProcessCrashed
+        if self._active is FaultType.TIMEOUT_AFTER:
             raise Unavailable(0, "", "no answer")
 
     # --- Hooks for statements ---
@@ -89,26 +89,26 @@ class Trouble(Fuse):
             True if the statement must be delayed. The caller then calls `lose_response`.
         """
         self._begin(writes=writes)
-        match self._now:
-            case What.REFUSAL:
+        match self._active:
+            case FaultType.REJECTED:
                 raise SnowflakeError("insufficient privileges", number=3001, sqlstate="42501")
-            case What.NO_LOGIN:
+            case FaultType.LOGIN_FAILED:
                 raise Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
-        if self._now in _LATE and writes:
+        if self._active in _LATE and writes:
             return True
-        if self._now is not None and self._now not in _AFTER:
-            self.silence()
+        if self._active is not None and self._active not in _AFTER:
+            self.lose_response()
         return False
 
     def after_statement(self, *, writes: bool) -> None:
         self._written += writes
-        if self._now in _AFTER:
-            self.silence()
+        if self._active in _AFTER:
+            self.lose_response()
 
-    def silence(self) -> None:
+    def lose_response(self) -> None:
         """Raise a crash or an unknown outcome in place of the response."""
-        if self._now in _DEATHS:
-            raise Died
+        if self._active in _CRASHES:
+            raise ProcessCrashed
         raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
 
     def _begin(self, *, writes: bool) -> None:
@@ -116,15 +116,15 @@ class Trouble(Fuse):
         self._sent += writes
         # The race between the last observation and the following write is unavoidable, so no external change occurs
         # there.
-        for each in [] if writes else [each for each in self._strangers if self._has_come(each)]:
-            self._strangers.remove(each)
-            each.stranger()
+        for each in [] if writes else [each for each in self._external_changes if self._is_due(each)]:
+            self._external_changes.remove(each)
+            each.external_change()
         number = {self.count, -self._sent} if writes else {self.count}
         due = next((each for each in self._faults if each.at in number), None)
-        self._now = due.what if due else None
+        self._active = due.fault_type if due else None
         if due:
             self._faults.remove(due)
-            self.struck = True
+            self.triggered = True
 
-    def _has_come(self, stranger: Fault) -> bool:
-        return 0 < stranger.at <= self.count or 0 < -stranger.at <= self._written
+    def _is_due(self, fault: RequestFault) -> bool:
+        return 0 < fault.at <= self.count or 0 < -fault.at <= self._written

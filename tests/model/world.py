@@ -25,19 +25,19 @@ from freehold_controllers.reconciler.finalizer import FINALIZER
 from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.work import RetryableError
-from tests.model.account import Account, Wire
-from tests.model.cluster import Cluster, Present
-from tests.model.objects import Thing, there
-from tests.model.statements import Client, Deed, Late, Witness
-from tests.model.strangers import act
-from tests.model.trouble import Trouble
-from tests.model.users import Users
-from tests.unit.reconciler.world import LONGEST, Died, services
+from tests.model.account import SqlAccount, SqlConnection
+from tests.model.cluster import FreshCache, NotifyingApi
+from tests.model.objects import ModelObjectName, find_object
+from tests.model.statements import DelayedStatement, InterceptedClient, ModelListener, WriteStatement
+from tests.model.strangers import apply_external_change
+from tests.model.trouble import FaultInjector
+from tests.model.users import SimulatedUsers
+from tests.unit.reconciler.world import IN_FLIGHT_SECONDS, ProcessCrashed, build_dependencies
 
 T = TypeVar("T")
 
 
-class World:
+class ModelEnvironment:
     """Connects a restartable reconciler to the simulated users, the account and the clock.
 
     Attributes:
@@ -46,76 +46,78 @@ class World:
         read_only: Mode of the process after the next restart.
     """
 
-    def __init__(self, account: Account, loop: asyncio.AbstractEventLoop) -> None:
-        self.account, self.kube, self.late = account, Cluster(), list[Late]()
+    def __init__(self, account: SqlAccount, loop: asyncio.AbstractEventLoop) -> None:
+        self.account, self.kube, self.delayed = account, NotifyingApi(), list[DelayedStatement]()
         self._loop = loop
-        self.users = Users(self.kube, self.wait)
+        self.users = SimulatedUsers(self.kube, self.wait)
         self.monotonic = 0.0
         self.read_only = False
-        self.witness = Witness()
-        self._quiet = Trouble()
-        self.kube.changed = self._changed
+        self.listener = ModelListener()
+        self._no_faults = FaultInjector()
+        self.kube.on_change = self._on_change
         self.restart()
 
     # --- Controller ---
 
     def restart(self) -> None:
         """Replace the process with a new one that has no in-memory state."""
-        client = Client(self.account, self.execute, self._now)
-        found = services(self.kube, client, self._now, [], read_only=self.read_only)
+        client = InterceptedClient(self.account, self.execute, self._now)
+        deps = build_dependencies(self.kube, client, self._now, [], read_only=self.read_only)
         paths = (CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
-        copies = {path.kind: Present(self.kube, path) for path in paths}
-        for copy in copies.values():
-            copy.synced.set()
-        self._services = replace(found, reflectors={**found.reflectors, **copies})
+        caches = {path.kind: FreshCache(self.kube, path) for path in paths}
+        for cache in caches.values():
+            cache.synced.set()
+        self._deps = replace(deps, reflectors={**deps.reflectors, **caches})
         for each in self.users.claims:
-            self._services.claim_index.on_change(None, each)
-        self._reconcile = ManagedReconciler(self._services)
+            self._deps.claim_index.on_change(None, each)
+        self._reconcile = ManagedReconciler(self._deps)
 
-    def reconcile(self, key: Key, trouble: Trouble | None = None, *, resync: bool = False) -> None:
+    def reconcile(self, key: Key, injector: FaultInjector | None = None, *, resync: bool = False) -> None:
         """Reconcile a resource once.
 
         Args:
             injector: Faults to inject.
             resync: Allow cached reads and observations from other reconciles.
         """
-        self.kube.fuse = trouble or self._quiet
+        self.kube.crash_point = injector or self._no_faults
         try:
             with (
                 suppress(RetryableError, ApiError),
                 urgency.use_priority(Priority.RESYNC if resync else Priority.CHANGE),
             ):
                 self.wait(self._reconcile(key, -math.inf if resync else math.inf))
-        except Died:
+        except ProcessCrashed:
             self.restart()
         finally:
-            self.kube.fuse = self._quiet
+            self.kube.crash_point = self._no_faults
 
-    async def execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
-        deed, trouble = Deed.read(statement.text, query_tag), self.kube.fuse
-        assert isinstance(trouble, Trouble)
-        self.witness.asked(statement.text)
-        if deed is None:
-            trouble.before_statement(writes=False)
-            result = await wire.execute(statement, query_tag)
+    async def execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
+        write, injector = WriteStatement.parse(statement.text, query_tag), self.kube.crash_point
+        assert isinstance(injector, FaultInjector)
+        self.listener.on_statement(statement.text)
+        if write is None:
+            injector.before_statement(writes=False)
+            result = await connection.execute(statement, query_tag)
         else:
-            carry_out = partial(self._carry_out, wire, statement, query_tag, deed)
-            if trouble.before_statement(writes=True):
-                meant = there(self.account, deed.thing)
-                self.late.append(Late(deed, carry_out, self.monotonic + LONGEST, meant))
-                trouble.silence()
-            self.witness.statement(deed)
-            result = await carry_out()
-        trouble.after_statement(writes=deed is not None)
+            send = partial(self._send_write, connection, statement, query_tag, write)
+            if injector.before_statement(writes=True):
+                intended = find_object(self.account, write.ref)
+                self.delayed.append(DelayedStatement(write, send, self.monotonic + IN_FLIGHT_SECONDS, intended))
+                injector.lose_response()
+            self.listener.on_write(write)
+            result = await send()
+        injector.after_statement(writes=write is not None)
         return result
 
-    async def _carry_out(self, wire: Wire, statement: Sql, query_tag: str, deed: Deed) -> StatementResult:
-        result = await wire.execute(statement, query_tag)
-        if deed.verb == "CREATE":
-            self.witness.created(deed)
+    async def _send_write(
+        self, connection: SqlConnection, statement: Sql, query_tag: str, write: WriteStatement
+    ) -> StatementResult:
+        result = await connection.execute(statement, query_tag)
+        if write.verb == "CREATE":
+            self.listener.on_created(write)
         return result
 
-    def sweep(self) -> None:
+    def collect_claims(self) -> None:
         """Garbage-collect claims that have no holder and record no ownership."""
         for each in [claim.name for claim in self.users.claims]:
             self.wait(garbage_collect(ClaimStore(self.kube), each))
@@ -123,33 +125,33 @@ class World:
     def wait(self, work: Coroutine[Any, Any, T]) -> T:
         return self._loop.run_until_complete(work)
 
-    def _changed(self, before: Object | None, after: Object | None) -> None:
+    def _on_change(self, before: Object | None, after: Object | None) -> None:
         changed = after or before
         assert changed is not None
         if changed.kind == CLAIM.kind:
-            self._services.claim_index.on_change(before, after)
-            self.witness.claim(before, after)
+            self._deps.claim_index.on_change(before, after)
+            self.listener.on_claim_write(before, after)
         elif before and after and FINALIZER in set(before.finalizers) - set(after.finalizers):
-            self.witness.released(after)
+            self.listener.on_finalizer_removed(after)
 
     # --- External changes and time ---
 
-    def stranger(self, deed: str, thing: Thing) -> None:
-        act(self.account, deed, thing)
+    def external_change(self, change: str, ref: ModelObjectName) -> None:
+        apply_external_change(self.account, change, ref)
 
-    def arrive(self) -> None:
+    def deliver_delayed(self) -> None:
         """Execute all in-flight statements."""
-        waiting, self.late = self.late, []
+        waiting, self.delayed = self.delayed, []
         for each in waiting:
-            self.witness.arrives(each)
+            self.listener.on_late_arrival(each)
             with suppress(Exception):
-                self.wait(each.carry_out())
+                self.wait(each.deliver())
 
     def _now(self) -> float:
         return self.monotonic
 
-    def pass_time(self, seconds: float) -> None:
-        if any(each.until < self.monotonic + seconds for each in self.late):
-            self.arrive()
+    def advance_time(self, seconds: float) -> None:
+        if any(each.deadline < self.monotonic + seconds for each in self.delayed):
+            self.deliver_delayed()
         self.monotonic += seconds
         self.kube.advance(timedelta(seconds=seconds))

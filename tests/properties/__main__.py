@@ -17,60 +17,60 @@ from collections.abc import Sequence
 
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from tests.properties.cases import Tally
-from tests.properties.lives import Record
+from tests.properties.cases import InjectionChecker
+from tests.properties.lives import LifecycleRunner
 from tests.properties.schemas import spec_node
-from tests.properties.utilities import live_statements
-from tests.properties.world import World
+from tests.properties.utilities import run_sql_statement_lifecycle
+from tests.properties.world import PropertyEnvironment
 
 _PAIRS, _DRAWS = 8, 8
 """Spec pairs per kind and round, and draws of hostile strings per pair."""
-_IDLE_ROUNDS = 20
+_MAX_IDLE_ROUNDS = 20
 """Consecutive rounds without a new case after which the run stops."""
 
 
 async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
-    world, tally, records = World(), Tally(), {kind.name: Record() for kind in kinds}
-    await world.furnish()
+    env, stats, records = PropertyEnvironment(), InjectionChecker(), {kind.name: LifecycleRunner() for kind in kinds}
+    await env.create_prerequisites()
     gc.freeze()
-    number, fruitful, failures = first, first, 0
-    while tally.cases < cases and number - fruitful < _IDLE_ROUNDS:
-        before = tally.cases
+    number, last_productive, failures = first, first, 0
+    while stats.cases < cases and number - last_productive < _MAX_IDLE_ROUNDS:
+        before = stats.cases
         for kind in kinds:
             record, fields = records[kind.name], list(spec_node(kind.name).fields)
-            await record.live(world, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
+            await record.run(env, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
             for pair in range(_PAIRS):
-                tally.check(kind, f"{seed}/{kind.name}/{number}/{pair}", draws=_DRAWS)
-            for each in (*record.failures, *tally.failures):
+                stats.check(kind, f"{seed}/{kind.name}/{number}/{pair}", draws=_DRAWS)
+            for each in (*record.failures, *stats.failures):
                 failures += 1
-                _say(f"{each}\nagain: --seed {seed} --kind {kind.name} --round {number} --cases 1\n")
-            record.failures, tally.failures = [], []
+                _print(f"{each}\nagain: --seed {seed} --kind {kind.name} --round {number} --cases 1\n")
+            record.failures, stats.failures = [], []
         try:
-            await live_statements(world, f"{seed}/{number}")
+            await run_sql_statement_lifecycle(env, f"{seed}/{number}")
         except AssertionError as error:
             failures += 1
-            _say(f"SQLStatement: {error}\nagain: --seed {seed} --round {number} --cases 1\n")
+            _print(f"SQLStatement: {error}\nagain: --seed {seed} --round {number} --cases 1\n")
         number += 1
-        fruitful = number if tally.cases > before else fruitful
-        if tally.cases * 20 // cases > before * 20 // cases:
-            _say(f"{tally.cases:,} of {cases:,} cases\n")
-    whole = [each.whole for each in records.values()]
-    figures = {
+        last_productive = number if stats.cases > before else last_productive
+        if stats.cases * 20 // cases > before * 20 // cases:
+            _print(f"{stats.cases:,} of {cases:,} cases\n")
+    completed = [each.completed for each in records.values()]
+    summary = {
         "seed": seed,
-        "cases": tally.cases,
-        "statements": tally.statements,
-        "pairsOfSpecs": tally.pairs,
-        "wholeLives": sum(whole),
-        "fewestOfAKind": min(whole),
-        "refusedLives": sum((each.refused for each in records.values()), Counter[str]()),
+        "cases": stats.cases,
+        "statements": stats.statements,
+        "pairsOfSpecs": stats.pairs,
+        "wholeLives": sum(completed),
+        "fewestOfAKind": min(completed),
+        "refusedLives": sum((each.rejected for each in records.values()), Counter[str]()),
         "failures": failures,
         "processorSeconds": round(time.process_time()),
     }
-    _say(json.dumps(figures))
-    return not failures and tally.cases >= cases and min(whole) >= (number - first) // 10
+    _print(json.dumps(summary))
+    return not failures and stats.cases >= cases and min(completed) >= (number - first) // 10
 
 
-def _say(text: str) -> None:
+def _print(text: str) -> None:
     sys.stdout.write(f"{text}\n")
     sys.stdout.flush()
 
@@ -82,9 +82,9 @@ def main() -> int:
     parser.add_argument("--seed", default="0")
     parser.add_argument("--kind", action="append", choices=KINDS, metavar="KIND", help="all by default")
     parser.add_argument("--round", type=int, default=0, help="the one to begin with")
-    given = parser.parse_args()
-    kinds = [KINDS[name] for name in given.kind or KINDS]
-    return 0 if asyncio.run(_run(kinds, given.seed, given.cases, given.round)) else 1
+    args = parser.parse_args()
+    kinds = [KINDS[name] for name in args.kind or KINDS]
+    return 0 if asyncio.run(_run(kinds, args.seed, args.cases, args.round)) else 1
 
 
 if __name__ == "__main__":

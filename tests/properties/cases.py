@@ -13,12 +13,12 @@ from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.sql import Sql
 from tests.properties import changes, reading
-from tests.properties.parents import Resources
-from tests.properties.specs import OWN, Draft, Maker, NoSuch
+from tests.properties.parents import GeneratedResources
+from tests.properties.specs import OWN_PREFIX, GenerationFailed, SpecDraft, SpecGenerator
 
 
 @dataclass
-class Tally:
+class InjectionChecker:
     """Runs injection checks and counts their results.
 
     Attributes:
@@ -32,7 +32,7 @@ class Tally:
     cases: int = 0
     statements: int = 0
     pairs: int = 0
-    without: int = 0
+    skipped: int = 0
     failures: list[str] = field(default_factory=list)
 
     def check(self, kind: Kind, seed: str, *, draws: int = 1) -> None:
@@ -41,43 +41,45 @@ class Tally:
         Args:
             draws: Number of times to draw the hostile strings.
         """
-        maker, resources = Maker(kind, random.Random(seed)), Resources()  # noqa: S311  # not for cryptography
-        drafts: tuple[Draft, ...] = ()
+        generator, resources = SpecGenerator(kind, random.Random(seed)), GeneratedResources()  # noqa: S311  # not for cryptography
+        drafts: tuple[SpecDraft, ...] = ()
         try:
-            first = maker.spec()
-            drafts = first, maker.changed(first)
-            tame = list(_statements(kind, first.tame, drafts[1].tame, resources, hostile=False))
+            first = generator.generate()
+            drafts = first, generator.mutate(first)
+            benign = list(_statements(kind, first.benign, drafts[1].benign, resources, hostile=False))
             self.pairs += 1
             seen: set[str] = set()
             for draw in range(draws):
                 # A hostile string may be an invalid name even though its placeholder is valid.
-                with suppress(NoSuch, InvalidName):
-                    drafts = maker.redrawn(*drafts) if draw else drafts
-                    self._compare(tame, drafts, resources, seen)
-        except (NoSuch, InvalidName):  # InvalidName means that references conflict
-            self.without += 1
+                with suppress(GenerationFailed, InvalidName):
+                    drafts = generator.redraw_strings(*drafts) if draw else drafts
+                    self._compare(benign, drafts, resources, seen)
+        except (GenerationFailed, InvalidName):  # InvalidName means that references conflict
+            self.skipped += 1
         except Exception as error:
             specs = (repr(each.hostile.model_dump(by_alias=True, exclude_unset=True)) for each in drafts)
             self.failures.append("\n".join((f"{kind.name}, texts {seed}: {error!r}", *specs)))
 
-    def _compare(self, tame: list[Sql], drafts: tuple[Draft, ...], resources: Resources, seen: set[str]) -> None:
+    def _compare(
+        self, benign: list[Sql], drafts: tuple[SpecDraft, ...], resources: GeneratedResources, seen: set[str]
+    ) -> None:
         old, new = drafts
         hostile = list(_statements(old.kind, old.hostile, new.hostile, resources, hostile=True))
-        texts = {**new.texts, **resources.texts}
-        for one, other in zip(tame, hostile, strict=True):
-            if other.text not in seen:
-                seen.add(other.text)
-                reading.compare(one, other, texts)
+        strings = {**new.strings, **resources.strings}
+        for benign_sql, hostile_sql in zip(benign, hostile, strict=True):
+            if hostile_sql.text not in seen:
+                seen.add(hostile_sql.text)
+                reading.assert_same_structure(benign_sql, hostile_sql, strings)
                 self.statements += 1
-                self.cases += OWN in one.text
+                self.cases += OWN_PREFIX in benign_sql.text
 
 
 def _statements(
-    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, resources: Resources, *, hostile: bool
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, resources: GeneratedResources, *, hostile: bool
 ) -> Iterator[Sql]:
-    old, new = resources.resolved(old, hostile=hostile), resources.resolved(new, hostile=hostile)
+    old, new = resources.resolve(old, hostile=hostile), resources.resolve(new, hostile=hostile)
     # Two targets are enough, because the statements for all privileges contain the same names.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
         yield planning.build_create(kind, target, old)
-        yield from changes.around(kind, target)
-        yield from changes.update(kind, target, old, new)
+        yield from changes.queries_and_drop(kind, target)
+        yield from changes.update_statements(kind, target, old, new)

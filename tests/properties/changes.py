@@ -16,7 +16,7 @@ from freehold.observation import Observation
 from freehold.sql import Sql
 
 
-def around(kind: Kind, target: Target) -> Iterator[Sql]:
+def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
     """Yield the queries about an object and the statement that drops or unbinds it."""
     yield kind.build_show(target)
     if kind.filling is None:
@@ -30,37 +30,37 @@ def around(kind: Kind, target: Target) -> Iterator[Sql]:
     elif (
         target.binding
         and kind.filling.named is BindingStatements.named
-        and (emptied := kind.filling.empty(target.binding, False))
+        and (unbind := kind.filling.empty(target.binding, False))
     ):
-        yield emptied
+        yield unbind
 
 
-def update(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[Sql, ...]:
+def update_statements(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[Sql, ...]:
     """Return the statements that change an object from the old spec to the new one."""
-    found = tuple(
-        each for each in differences(kind, old, new) if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE)
+    diffs = tuple(
+        each for each in field_diffs(kind, old, new) if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE)
     )
-    seen = Observation({"name": target.parts[-1] if target.parts else ""})
-    return tuple(step.statement for step in altering.build_alter(kind, target, new, seen, found))
+    observation = Observation({"name": target.parts[-1] if target.parts else ""})
+    return tuple(step.statement for step in altering.build_alter(kind, target, new, observation, diffs))
 
 
-def differences(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
+def field_diffs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
     """Yield the field diffs, using the old spec as the observed state."""
     sent = field_hashes(kind, old)
     for field in (each for each in kind.fields if each.property.managed):
-        had = {each.name: value for each, value in values_to_compare(field, old, sent)}
+        old_values = {each.name: value for each, value in values_to_compare(field, old, sent)}
         for each, after in values_to_compare(field, new, sent):
-            facts, before = each.property, had.get(each.name)
+            prop, before = each.property, old_values.get(each.name)
             if before == after:
                 continue
-            if facts.diff is not None:
-                observed = facts.codec.canonical(before if before is not None else ())
-                yield from (FieldDiff.from_item(each, found) for found in facts.diff(new, observed, sent))
-            elif after is not None or not facts.reset.keep:
-                observed, meant = (
-                    facts.canonical(facts.effective_value(before)),
-                    facts.canonical(facts.effective_value(after)),
+            if prop.diff is not None:
+                observed = prop.codec.canonical(before if before is not None else ())
+                yield from (FieldDiff.from_item(each, item_diff) for item_diff in prop.diff(new, observed, sent))
+            elif after is not None or not prop.reset.keep:
+                observed, desired = (
+                    prop.canonical(prop.effective_value(before)),
+                    prop.canonical(prop.effective_value(after)),
                 )
-                if observed != meant:  # equal canonical values need no change
-                    change = facts.change_between(observed, meant)
-                    yield FieldDiff(each, facts.canonical(after), observed, change)
+                if observed != desired:  # equal canonical values need no change
+                    change = prop.change_between(observed, desired)
+                    yield FieldDiff(each, prop.canonical(after), observed, change)

@@ -6,12 +6,12 @@ import asyncio
 
 import pytest
 
-from tests.properties.world import World
+from tests.properties.world import PropertyEnvironment
 
 
 @pytest.fixture(scope="session")
-def world() -> World:
-    found = World()
+def env() -> PropertyEnvironment:
+    environment = PropertyEnvironment()
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
-        runner.run(found.furnish())
-    return found
+        runner.run(environment.create_prerequisites())
+    return environment

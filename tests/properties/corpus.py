@@ -12,20 +12,20 @@ from typing import Any
 import yaml
 
 from tests.properties import texts
-from tests.properties.schemas import Node
+from tests.properties.schemas import SchemaNode
 
 _ROOT = Path(__file__).parents[2]
 
 
 @cache
-def _written(kind: str) -> Mapping[str, list[Any]]:
+def _known_values(kind: str) -> Mapping[str, list[Any]]:
     """Return the values in a kind's known specs, by field path."""
-    found: dict[str, list[Any]] = {}
-    for path, value in (place for spec in _specs(kind) for place in _places("", spec)):
-        values = found.setdefault(path, [])
+    by_path: dict[str, list[Any]] = {}
+    for path, value in (entry for spec in _specs(kind) for entry in _walk("", spec)):
+        values = by_path.setdefault(path, [])
         if value not in values:
             values.append(value)
-    return found
+    return by_path
 
 
 def _specs(kind: str) -> Iterator[Mapping[str, Any]]:
@@ -41,13 +41,13 @@ def _read(path: str) -> Iterator[Any]:
         yield from yaml.load_all(file, yaml.CSafeLoader)
 
 
-def _places(path: str, value: Any) -> Iterator[tuple[str, Any]]:
+def _walk(path: str, value: Any) -> Iterator[tuple[str, Any]]:
     if path:
         yield path, value
     for name, each in value.items() if isinstance(value, Mapping) else ():
-        yield from _places(f"{path}.{name}".lstrip("."), each)
+        yield from _walk(f"{path}.{name}".lstrip("."), each)
     for each in value if isinstance(value, list) else ():
-        yield from _places(path, each)
+        yield from _walk(path, each)
 
 
 class Corpus:
@@ -57,22 +57,24 @@ class Corpus:
         self._kind = kind
         self._known: dict[str, tuple[str, ...]] = {}
 
-    def texts(self, node: Node) -> tuple[str, ...]:
+    def strings(self, node: SchemaNode) -> tuple[str, ...]:
         """Return valid strings for a field that has its own syntax."""
         if node.path not in self._known:
-            of_check = texts.written(node.check) if node.check else ()
+            generic = texts.candidates_for(node.check) if node.check else ()
             # SQL from samples and cases references objects that do not exist here.
-            ours = _written(self._kind).get(node.path, ()) if not node.check or not texts.is_sql(node.check) else ()
-            found = [*(each for each in ours if isinstance(each, str)), *of_check]
-            self._known[node.path] = tuple(each for each in dict.fromkeys(found) if _fits(node, each))
+            from_specs = (
+                _known_values(self._kind).get(node.path, ()) if not node.check or not texts.is_sql(node.check) else ()
+            )
+            candidates = [*(each for each in from_specs if isinstance(each, str)), *generic]
+            self._known[node.path] = tuple(each for each in dict.fromkeys(candidates) if _is_valid(node, each))
         return self._known[node.path]
 
-    def maps(self, node: Node) -> tuple[Mapping[str, Any], ...]:
+    def maps(self, node: SchemaNode) -> tuple[Mapping[str, Any], ...]:
         """Return the known map values of a field."""
-        return tuple(each for each in _written(self._kind).get(node.path, ()) if isinstance(each, Mapping))
+        return tuple(each for each in _known_values(self._kind).get(node.path, ()) if isinstance(each, Mapping))
 
 
-def _fits(node: Node, text: str) -> bool:
+def _is_valid(node: SchemaNode, text: str) -> bool:
     schema = node.schema
     if not schema.get("minLength", 0) <= len(text) <= schema.get("maxLength", len(text)):
         return False

@@ -17,26 +17,26 @@ from freehold.kinds.spec_fields import SpecField
 from freehold.kube.objects import Key
 from freehold.lifecycle.wishes import RECONCILE_NOW
 from freehold.observation import UNKNOWN
-from tests.model.account import OURS
+from tests.model.account import OUR_ROLE
 from tests.properties import surroundings
-from tests.properties.edits import Editor
-from tests.properties.surroundings import Tree
-from tests.properties.utilities import check_exports
-from tests.properties.world import NAMESPACE, World
+from tests.properties.edits import SpecEditor
+from tests.properties.surroundings import SpecTree
+from tests.properties.utilities import assert_no_exportable_secret
+from tests.properties.world import NAMESPACE, PropertyEnvironment
 
-_HANGS_AFTER = 30
+_TIMEOUT_SECONDS = 30
 """Generous timeout. No step of a lifecycle waits for anything."""
 
-Seen = dict[Target, dict[str, Any]]
+ObservedValues = dict[Target, dict[str, Any]]
 """Observed field values of each object or binding."""
 
 
-class Refused(Exception):
+class ExpectedRejection(Exception):
     """A valid spec was rejected in the test environment for a known reason."""
 
 
 @dataclass
-class Record:
+class LifecycleRunner:
     """Runs lifecycles and counts their results.
 
     Attributes:
@@ -46,45 +46,45 @@ class Record:
         failures: A message for each failure.
     """
 
-    whole: int = 0
-    refused: Counter[str] = field(default_factory=Counter)
+    completed: int = 0
+    rejected: Counter[str] = field(default_factory=Counter)
     fields: set[tuple[str, str]] = field(default_factory=set)
     failures: list[str] = field(default_factory=list)
 
-    async def live(self, world: World, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
+    async def run(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
         """Generate and run one lifecycle. The same arguments produce the same specs.
 
         Args:
             wanted: Fields to cover. The last one has priority.
         """
-        life, editor = Life(world, kind), Editor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
+        lifecycle, editor = Lifecycle(env, kind), SpecEditor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
         try:
-            first = editor.first(wanted)
-            second = editor.second(first, wanted)
-            async with asyncio.timeout(_HANGS_AFTER):
-                self.fields |= await life.run(first, second, editor.reduced(second, wanted))
-        except Refused as refusal:
-            self.refused[str(refusal)] += 1
+            first = editor.initial_spec(wanted)
+            second = editor.updated_spec(first, wanted)
+            async with asyncio.timeout(_TIMEOUT_SECONDS):
+                self.fields |= await lifecycle.run(first, second, editor.reduced_spec(second, wanted))
+        except ExpectedRejection as rejection:
+            self.rejected[str(rejection)] += 1
         except Exception as error:
-            self.failures.append("\n".join((f"{kind.name}, life {seed}: {error!r}", *life.story)))
+            self.failures.append("\n".join((f"{kind.name}, life {seed}: {error!r}", *lifecycle.history)))
         else:
-            self.whole += 1
+            self.completed += 1
 
 
-class Life:
+class Lifecycle:
     """The lifecycle of one resource.
 
     Attributes:
         history: The specs so far, each followed by the statements that it caused.
     """
 
-    def __init__(self, world: World, kind: Kind) -> None:
-        self.story: list[str] = []
-        self._world, self._kind, self._key = world, kind, Key(kind.name, NAMESPACE, "living")
-        self._observed = [each for each in kind.fields if each.property.managed and each.property.observe]
-        self._looks = 0
+    def __init__(self, env: PropertyEnvironment, kind: Kind) -> None:
+        self.history: list[str] = []
+        self._env, self._kind, self._key = env, kind, Key(kind.name, NAMESPACE, "living")
+        self._observed_fields = [each for each in kind.fields if each.property.managed and each.property.observe]
+        self._deep_reconciles = 0
 
-    async def run(self, first: Tree, second: Tree, last: Tree) -> set[tuple[str, str]]:
+    async def run(self, first: SpecTree, second: SpecTree, last: SpecTree) -> set[tuple[str, str]]:
         """Run the lifecycle and return the pairs of action and field that it covered.
 
         Args:
@@ -96,121 +96,129 @@ class Life:
             ExpectedRejection: The lifecycle ended early for a known reason.
             AssertionError: A property is violated.
         """
-        self._world.reset()
-        born = await self._bring_about(first)
-        assert self._world.written or not born, "nothing was sent"
+        self._env.reset()
+        created = await self._converge(first)
+        assert self._env.written or not created, "nothing was sent"
         # A field that is never read would compare equal to any value.
-        unread = {f"{self._kind.name}.{name}" for each in born.values() for name in first if each.get(name) is UNKNOWN}
-        assert unread <= surroundings.UNTOLD, f"never compared: {unread - surroundings.UNTOLD}"
-        full = await self._bring_about(second) if second != first else born
-        await self._rest(second, deep=False)
-        left = await self._reduce(last, full) if last != second else full
-        await self._delete(last, [*born, *full, *left])
+        unread = {
+            f"{self._kind.name}.{name}" for each in created.values() for name in first if each.get(name) is UNKNOWN
+        }
+        assert unread <= surroundings.UNOBSERVED_FIELDS, f"never compared: {unread - surroundings.UNOBSERVED_FIELDS}"
+        full = await self._converge(second) if second != first else created
+        await self._assert_steady(second, deep=False)
+        reduced = await self._reduce(last, full) if last != second else full
+        await self._delete(last, [*created, *full, *reduced])
         if last != first:
-            await self._compare_with_new(last, left)
+            await self._compare_with_new(last, reduced)
         return {
             *(("set", name) for name in (*first, *second)),
             *(("changed", name) for name in second if second[name] != first.get(name)),
             *(("removed", name) for name in (*first, *second) if name not in last),
         }
 
-    async def _bring_about(self, tree: Tree) -> Seen:
+    async def _converge(self, tree: SpecTree) -> ObservedValues:
         """Assert that one reconcile applies the spec and that the next one changes nothing."""
-        self.story.append(f"spec: {tree}")
+        self.history.append(f"spec: {tree}")
         await self._apply(tree)
-        await self._rest(tree)
-        resource = self._world.get(self._key)
+        await self._assert_steady(tree)
+        resource = self._env.get(self._key)
         assert resource
-        check_exports(self._kind, resource)
-        return await self._seen()
+        assert_no_exportable_secret(self._kind, resource)
+        return await self._observe()
 
-    async def _reduce(self, tree: Tree, before: Seen) -> Seen:
+    async def _reduce(self, tree: SpecTree, before: ObservedValues) -> ObservedValues:
         """Assert that removed fields without a reset form keep their values, and that removed fields become unmanaged."""
-        accounts = self._world.accounts
-        full = accounts.saved()
-        seen = await self._bring_about(tree)
-        kept = [each for each in self._observed if self._is_kept(each, tree)]
-        self._require_same(kept, seen, before, "before its removal")
+        accounts = self._env.accounts
+        full = accounts.snapshot()
+        observed = await self._converge(tree)
+        kept = [each for each in self._observed_fields if self._is_kept(each, tree)]
+        self._assert_same(kept, observed, before, "before its removal")
         # A property derived from several fields stays managed while any of them is set. Restoring another would be
         # drift.
         spec = self._kind.spec.model_validate(tree)
-        joint = [each.name for each in self._observed if each.property.derived and each.value(spec) is not None]
-        if any(seen[target][name] != before[target][name] for target, name in product(seen, joint)):
-            return seen
-        reduced = accounts.saved()
-        self.story.append("somebody sets again what was removed")
+        derived = [
+            each.name for each in self._observed_fields if each.property.derived and each.value(spec) is not None
+        ]
+        if any(observed[target][name] != before[target][name] for target, name in product(observed, derived)):
+            return observed
+        reduced = accounts.snapshot()
+        self.history.append("somebody sets again what was removed")
         accounts.restore(full)
-        await self._rest(tree)
+        await self._assert_steady(tree)
         accounts.restore(reduced)
-        return seen
+        return observed
 
-    async def _delete(self, tree: Tree, targets: list[Target]) -> None:
+    async def _delete(self, tree: SpecTree, targets: list[Target]) -> None:
         """Delete the resource and assert that nothing it ever managed remains."""
-        world, filling = self._world, self._kind.filling
-        self.story.append("deleted")
+        env, binding_statements = self._env, self._kind.filling
+        self.history.append("deleted")
         await self._apply(tree, deletionTimestamp="2026-11-30T13:00:00Z")
-        assert world.get(self._key) is None, "the resource stays"
-        assert not world.claimed(self._kind), "a claim stays"
+        assert env.get(self._key) is None, "the resource stays"
+        assert not env.claimed(self._kind), "a claim stays"
         for target in dict.fromkeys(targets):
-            if seen := await world.look(self._kind, target):
-                assert filling, "the object stays"
+            if observed := await env.observe(self._kind, target):
+                assert binding_statements, "the object stays"
                 assert target.binding
-                assert filling.empty(filling.named(target.binding, seen.row), False) is None, f"{target} stays"
+                assert (
+                    binding_statements.empty(binding_statements.named(target.binding, observed.row), False) is None
+                ), f"{target} stays"
                 if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
-                    assert filling.free(seen.row, OURS), f"{target} hasn't returned"
+                    assert binding_statements.free(observed.row, OUR_ROLE), f"{target} hasn't returned"
 
-    async def _compare_with_new(self, tree: Tree, seen: Seen) -> None:
+    async def _compare_with_new(self, tree: SpecTree, observed: ObservedValues) -> None:
         """Assert that ALTERs and resets produce the same object as CREATE. This check is independent of Freehold's
         diff.
         """
-        self._world.reset()
-        self.story.append("made anew")
+        self._env.reset()
+        self.history.append("made anew")
         await self._apply(tree)
-        new = await self._seen()
-        self._require_same(
-            [each for each in self._observed if not self._is_kept(each, tree)], seen, new, "in a new object"
+        new = await self._observe()
+        self._assert_same(
+            [each for each in self._observed_fields if not self._is_kept(each, tree)], observed, new, "in a new object"
         )
 
-    def _is_kept(self, each: SpecField, tree: Tree) -> bool:
+    def _is_kept(self, each: SpecField, tree: SpecTree) -> bool:
         return each.property.reset.keep and each.name not in tree
 
-    async def _apply(self, tree: Tree, **metadata: Any) -> None:
-        trouble, _ = await self._pass(tree, **metadata)
-        if remedy := surroundings.remedy(trouble):
-            (target,) = self._world.claimed(self._kind)
-            self._world.accounts.run(remedy.format(name=target.name.text))
-            trouble, _ = await self._pass(tree, **metadata)
-        if trouble and (why := surroundings.excuse(f"{self._kind.name} {trouble} in {tree}")):
-            raise Refused(why)
-        assert not trouble, trouble
+    async def _apply(self, tree: SpecTree, **metadata: Any) -> None:
+        problem, _ = await self._reconcile(tree, **metadata)
+        if remedy := surroundings.remedy(problem):
+            (target,) = self._env.claimed(self._kind)
+            self._env.accounts.run(remedy.format(name=target.name.text))
+            problem, _ = await self._reconcile(tree, **metadata)
+        if problem and (reason := surroundings.expected_rejection(f"{self._kind.name} {problem} in {tree}")):
+            raise ExpectedRejection(reason)
+        assert not problem, problem
 
-    async def _rest(self, tree: Tree, *, deep: bool = True) -> None:
+    async def _assert_steady(self, tree: SpecTree, *, deep: bool = True) -> None:
         """Assert that a reconcile only reads and reports no problem."""
-        self._looks += deep
-        trouble, written = await self._pass(tree, annotations={RECONCILE_NOW: str(self._looks)})
+        self._deep_reconciles += deep
+        problem, written = await self._reconcile(tree, annotations={RECONCILE_NOW: str(self._deep_reconciles)})
         assert not written, f"sent at rest: {written}"
-        assert not trouble, f"at rest: {trouble}"
+        assert not problem, f"at rest: {problem}"
 
-    async def _pass(self, tree: Tree, **metadata: Any) -> tuple[str, list[str]]:
-        before = len(self._world.written)
-        trouble = await self._world.apply(self._key, tree, **metadata)
-        written = self._world.written[before:]
-        self.story += [f"  {each!r}" for each in written]
-        return trouble, written
+    async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
+        before = len(self._env.written)
+        problem = await self._env.apply(self._key, tree, **metadata)
+        written = self._env.written[before:]
+        self.history += [f"  {each!r}" for each in written]
+        return problem, written
 
-    async def _seen(self) -> Seen:
-        found, claimed = {}, self._world.claimed(self._kind)
+    async def _observe(self) -> ObservedValues:
+        values, claimed = {}, self._env.claimed(self._kind)
         assert claimed, "nothing is claimed"
         # A grant on ALL objects of a type is visible only as grants on the individual objects.
         for target in (each for each in claimed if not (each.binding and bulk.parse_bulk_grant(each.binding))):
-            seen = await self._world.look(self._kind, target)
-            assert seen, f"{target} isn't there"
-            found[target] = {each.name: each.property.read(seen) for each in self._observed}
-        return found
+            observed = await self._env.observe(self._kind, target)
+            assert observed, f"{target} isn't there"
+            values[target] = {each.name: each.property.read(observed) for each in self._observed_fields}
+        return values
 
-    def _require_same(self, fields: list[SpecField], seen: Seen, other: Seen, where: str) -> None:
-        assert seen.keys() == other.keys(), f"something else is claimed {where}"
-        for target, name in product(seen, (each.name for each in fields)):
-            if seen[target][name] != other[target][name]:
-                difference = f"{self._kind.name}.{name} is {seen[target][name]}, {where} {other[target][name]}"
+    def _assert_same(
+        self, fields: list[SpecField], observed: ObservedValues, other: ObservedValues, where: str
+    ) -> None:
+        assert observed.keys() == other.keys(), f"something else is claimed {where}"
+        for target, name in product(observed, (each.name for each in fields)):
+            if observed[target][name] != other[target][name]:
+                difference = f"{self._kind.name}.{name} is {observed[target][name]}, {where} {other[target][name]}"
                 assert surroundings.may_differ(difference), difference

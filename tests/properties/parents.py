@@ -16,7 +16,7 @@ from freehold.kinds.property import Target
 from freehold.kinds.references import find_references, with_resolved_names
 from freehold.kinds.registry import KINDS
 from freehold.kinds.secret_inputs import SecretKeyReference, build_secret_input
-from tests.properties.specs import MARK, Draft, Maker
+from tests.properties.specs import PLACEHOLDER_PREFIX, SpecDraft, SpecGenerator
 
 T = TypeVar("T")
 M = TypeVar("M", bound=Model)
@@ -24,12 +24,12 @@ NAMESPACE = "default"
 
 
 @cache
-def _made_up(kind: str, key: str) -> Draft:
+def _generate(kind: str, key: str) -> SpecDraft:
     rng = random.Random(key)  # noqa: S311  # not for cryptography
-    return Maker(KINDS[kind], rng, f"{MARK}R{zlib.crc32(key.encode()):08X}N").spec()
+    return SpecGenerator(KINDS[kind], rng, f"{PLACEHOLDER_PREFIX}R{zlib.crc32(key.encode()):08X}N").generate()
 
 
-class Resources:
+class GeneratedResources:
     """Resolves each reference to a generated resource. The same name always yields the same resource.
 
     Attributes:
@@ -37,25 +37,25 @@ class Resources:
     """
 
     def __init__(self) -> None:
-        self.texts: dict[str, str] = {}
+        self.strings: dict[str, str] = {}
 
-    def draft(self, asked: ResourceRef) -> Draft:
+    def draft(self, ref: ResourceRef) -> SpecDraft:
         """Return the generated resource for a reference."""
-        found = _made_up(asked.kind, f"{asked.kind}/{asked.namespace}/{asked.name}")
-        self.texts |= found.texts
-        return found
+        generated = _generate(ref.kind, f"{ref.kind}/{ref.namespace}/{ref.name}")
+        self.strings |= generated.strings
+        return generated
 
-    def resolved(self, spec: SnowflakeSpec, *, hostile: bool) -> SnowflakeSpec:
+    def resolve(self, spec: SnowflakeSpec, *, hostile: bool) -> SnowflakeSpec:
         """Return the spec with its references and Secrets resolved. A Secret's value is its name, which may be hostile.
 
         Raises:
             InvalidName: Two references conflict.
         """
-        asked = find_references(spec, NAMESPACE)
+        refs = find_references(spec, NAMESPACE)
         named = with_resolved_names(
-            spec, {each.field: self._answer(resolve_reference(each, KINDS), hostile) for each in asked}
+            spec, {each.field: self._run_resolver(resolve_reference(each, KINDS), hostile) for each in refs}
         )
-        return _with_values(named)
+        return _with_secret_values(named)
 
     def targets(self, kind: Kind, spec: SnowflakeSpec, *, hostile: bool) -> tuple[Target, ...]:
         """Return the objects or bindings that a spec manages.
@@ -64,32 +64,32 @@ class Resources:
             InvalidName: Two references conflict.
         """
         return tuple(
-            kind.target_for(each) for each in self._answer(kind.resolve_names(spec, NAMESPACE, KINDS), hostile)
+            kind.target_for(each) for each in self._run_resolver(kind.resolve_names(spec, NAMESPACE, KINDS), hostile)
         )
 
-    def _answer(self, computation: Generator[ResourceRef, SnowflakeSpec, T], hostile: bool) -> T:
-        return answered(computation, lambda asked: self.draft(asked).hostile if hostile else self.draft(asked).tame)
+    def _run_resolver(self, resolver: Generator[ResourceRef, SnowflakeSpec, T], hostile: bool) -> T:
+        return run_resolver(resolver, lambda ref: self.draft(ref).hostile if hostile else self.draft(ref).benign)
 
 
-def answered(
-    computation: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], SnowflakeSpec]
+def run_resolver(
+    resolver: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], SnowflakeSpec]
 ) -> T:
     """Run a generator that requests the specs of other resources, and return its result."""
     try:
-        asked = next(computation)
+        ref = next(resolver)
         while True:
-            asked = computation.send(spec_of(asked))
+            ref = resolver.send(spec_of(ref))
     except StopIteration as done:
         result: T = done.value
         return result
 
 
-def _with_values(model: M) -> M:
+def _with_secret_values(model: M) -> M:
     """Return a copy of a spec or nested model with Secret references replaced by values."""
-    found: dict[str, Model] = {}
+    updates: dict[str, Model] = {}
     for name, each in model:
         if isinstance(each, SecretKeyReference):
-            found[name] = build_secret_input(each, each.name, uid=name)
+            updates[name] = build_secret_input(each, each.name, uid=name)
         elif isinstance(each, Model):
-            found[name] = _with_values(each)
-    return model.model_copy(update=found)
+            updates[name] = _with_secret_values(each)
+    return model.model_copy(update=updates)

@@ -14,10 +14,10 @@ from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.objects import load
 from freehold_devstack.snowflake.statements import parse
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
-from tests.properties.specs import MARK
+from tests.properties.specs import PLACEHOLDER_PREFIX
 
 TYPES = load()
-_OF_OTHERS = {
+_IGNORED_ERRORS = {
     2: "the endpoint doesn't have that yet",
     904: "SQL that people wrote names a column that isn't there",
     2025: "a list names a column twice, which Snowflake alone refuses so far",
@@ -27,14 +27,14 @@ _OF_OTHERS = {
     2023: "SQL that people wrote has another type",
 }
 """Error numbers that do not indicate a defect in Freehold, with the reason."""
-_OF_PEOPLE = ("Invalid expression [", "Invalid WHEN condition [", "Invalid collation specification")
+_USER_SQL_ERRORS = ("Invalid expression [", "Invalid WHEN condition [", "Invalid collation specification")
 """Message fragments of errors caused by user-written SQL."""
-_TEXTS = frozenset({TokenKind.QUOTED, TokenKind.STRING})
-_TAME = re.compile(rf"{MARK}(?:A|R[0-9A-F]{{8}}N)\d{{4}}Z+", re.IGNORECASE)
-_tame_tokens = lru_cache(maxsize=256)(tokenize)
+_QUOTED_TOKENS = frozenset({TokenKind.QUOTED, TokenKind.STRING})
+_PLACEHOLDER = re.compile(rf"{PLACEHOLDER_PREFIX}(?:A|R[0-9A-F]{{8}}N)\d{{4}}Z+", re.IGNORECASE)
+_cached_tokenize = lru_cache(maxsize=256)(tokenize)
 
 
-def _named(text: str) -> str:
+def _parse_identifier(text: str) -> str:
     """Parse a string as an SQL identifier. Unquoted identifiers are converted to uppercase."""
     try:
         return split(text)[0]
@@ -47,18 +47,18 @@ _FORMS: tuple[Callable[[str], str], ...] = (
     str.upper,  # a login name
     lambda text: text.replace('"', '""'),  # a name inside a string that is parsed as SQL again
     lambda text: text.replace("\\", "_"),  # a SHOW ... LIKE pattern
-    _named,  # a user-written SQL identifier
-    lambda text: _named(text).replace('"', '""'),  # such an identifier inside such a string
+    _parse_identifier,  # a user-written SQL identifier
+    lambda text: _parse_identifier(text).replace('"', '""'),  # such an identifier inside such a string
     decode_escapes,  # a file format option, which may be an escape sequence
 )
 """Forms that a string may take in a literal or quoted name. Case-insensitive values also appear in lowercase."""
 
 
-class Misread(AssertionError):
+class MisparsedError(AssertionError):
     """A statement does not parse as intended."""
 
 
-def check(statement: Sql) -> None:
+def assert_parses(statement: Sql) -> None:
     """Assert that the emulator can parse a statement.
 
     Raises:
@@ -67,12 +67,12 @@ def check(statement: Sql) -> None:
     try:
         parse(statement.text, TYPES)
     except SqlError as error:
-        if error.number in _OF_OTHERS or any(each in error.message for each in _OF_PEOPLE):
+        if error.number in _IGNORED_ERRORS or any(each in error.message for each in _USER_SQL_ERRORS):
             return
-        raise Misread(f"{error.code} {error.message}\n{statement.text!r}") from error
+        raise MisparsedError(f"{error.code} {error.message}\n{statement.text!r}") from error
 
 
-def compare(tame: Sql, hostile: Sql, texts: Mapping[str, str]) -> None:
+def assert_same_structure(benign: Sql, hostile: Sql, strings: Mapping[str, str]) -> None:
     """Assert that a statement with hostile strings has the same tokens as its version with placeholders.
 
     Args:
@@ -81,30 +81,32 @@ def compare(tame: Sql, hostile: Sql, texts: Mapping[str, str]) -> None:
     Raises:
         MisparsedError: The statements differ in anything other than these strings.
     """
-    check(hostile)
-    meant, read = _tame_tokens(tame.text), tokenize(hostile.text)
-    if [each.kind for each in meant] != [each.kind for each in read]:
-        raise Misread(f"it has other parts than {tame.text!r}\n{hostile.text!r}")
-    pairs = zip(meant, read, strict=True)
-    unlike = [(one, other) for one, other in pairs if one.value != other.value or MARK in one.value]
+    assert_parses(hostile)
+    expected, actual = _cached_tokenize(benign.text), tokenize(hostile.text)
+    if [each.kind for each in expected] != [each.kind for each in actual]:
+        raise MisparsedError(f"it has other parts than {benign.text!r}\n{hostile.text!r}")
+    pairs = zip(expected, actual, strict=True)
+    differing = [(one, other) for one, other in pairs if one.value != other.value or PLACEHOLDER_PREFIX in one.value]
     # Ignore the order, because lists may be sorted.
-    left = Counter((each.kind, each.value) for _, each in unlike)
-    for each, _ in unlike:
-        found = next((value for value in _replaced(each, texts) if left[each.kind, value]), None)
-        if found is None:
-            raise Misread(f"nothing in it is {each.text!r} of {tame.text!r}\n{hostile.text!r}")
-        left[each.kind, found] -= 1
+    unmatched = Counter((each.kind, each.value) for _, each in differing)
+    for each, _ in differing:
+        candidate = next((value for value in _hostile_values(each, strings) if unmatched[each.kind, value]), None)
+        if candidate is None:
+            raise MisparsedError(f"nothing in it is {each.text!r} of {benign.text!r}\n{hostile.text!r}")
+        unmatched[each.kind, candidate] -= 1
 
 
-def _replaced(token: Token, texts: Mapping[str, str]) -> Iterator[str]:
+def _hostile_values(token: Token, strings: Mapping[str, str]) -> Iterator[str]:
     """Yield the possible values of a token after its placeholders are replaced by hostile strings."""
     value = token.value
-    if token.kind in _TEXTS and (marks := _TAME.findall(value)):
-        held = [(each.upper(), texts[each.upper()]) for each in marks]
+    if token.kind in _QUOTED_TOKENS and (placeholders := _PLACEHOLDER.findall(value)):
+        replacements = [(each.upper(), strings[each.upper()]) for each in placeholders]
         for form in _FORMS:
-            found = value
-            for tame, hostile in held:
-                found = found.replace(tame, form(hostile)).replace(tame.lower(), form(hostile).lower())
-            yield found
+            candidate = value
+            for placeholder, hostile in replacements:
+                candidate = candidate.replace(placeholder, form(hostile)).replace(
+                    placeholder.lower(), form(hostile).lower()
+                )
+            yield candidate
     else:
         yield value

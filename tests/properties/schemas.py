@@ -19,13 +19,13 @@ from freehold.kinds.spec_fields import spec_fields
 
 _ENVIRONMENT = cel.NewEnv(variables={"self": cel.Type.DYN, "oldSelf": cel.Type.DYN})
 _FIELD = re.compile(r"\bself\.(\w+)")
-_REFUSAL = re.compile(r"!has\(self\.(\w+)\)")
-COMMON = frozenset(info.alias or name for name, info in SnowflakeSpec.model_fields.items())
+_FORBIDDEN_FIELD = re.compile(r"!has\(self\.(\w+)\)")
+COMMON_FIELDS = frozenset(info.alias or name for name, info in SnowflakeSpec.model_fields.items())
 """Fields shared by all kinds, which do not describe the Snowflake object."""
 
 
 @dataclass(frozen=True)
-class Law:
+class CelRule:
     """A CEL validation rule on an object.
 
     Attributes:
@@ -38,23 +38,23 @@ class Law:
     fields: tuple[str, ...]
 
     @property
-    def of_changes(self) -> bool:
+    def is_transition(self) -> bool:
         """True for a transition rule, which reads `oldSelf`."""
         return "oldSelf" in self.text
 
     def holds(self, value: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> bool:
         """Return True if the rule allows a value or change. As in the API server, an evaluation error fails the rule."""
-        if self.of_changes and before is None:
+        if self.is_transition and before is None:
             return True
-        bindings = {"self": self._seen(value), "oldSelf": self._seen(before or {})}
+        bindings = {"self": self._select_fields(value), "oldSelf": self._select_fields(before or {})}
         return self.program.eval(data=bindings).value() is True
 
-    def _seen(self, value: Mapping[str, Any]) -> dict[str, Any]:
+    def _select_fields(self, value: Mapping[str, Any]) -> dict[str, Any]:
         return {name: value[name] for name in self.fields if name in value}
 
 
 @dataclass(frozen=True)
-class Node:
+class SchemaNode:
     """One node of a spec's schema.
 
     Attributes:
@@ -70,16 +70,16 @@ class Node:
     path: str
     schema: Mapping[str, Any]
     check: Callable[[Any], object] | None = None
-    fields: Mapping[str, Node] = field(default_factory=dict)
-    item: Node | None = None
-    laws: tuple[Law, ...] = ()
-    plain: bool = False
-    referring: Property | None = None
+    fields: Mapping[str, SchemaNode] = field(default_factory=dict)
+    item: SchemaNode | None = None
+    rules: tuple[CelRule, ...] = ()
+    not_in_sql: bool = False
+    reference_property: Property | None = None
 
     @cached_property
-    def laws_of(self) -> Mapping[str, tuple[Law, ...]]:
+    def rules_by_field(self) -> Mapping[str, tuple[CelRule, ...]]:
         """The rules that read each field."""
-        return {name: tuple(law for law in self.laws if name in law.fields) for name in self.fields}
+        return {name: tuple(rule for rule in self.rules if name in rule.fields) for name in self.fields}
 
     @property
     def required(self) -> tuple[str, ...]:
@@ -87,37 +87,39 @@ class Node:
 
 
 @cache
-def spec_node(name: str) -> Node:
+def spec_node(name: str) -> SchemaNode:
     """Return the schema of a kind's spec without the common fields."""
     kind = KINDS[name]
     (version,) = build_crd(kind.resource)["spec"]["versions"]
-    return _node("", version["schema"]["openAPIV3Schema"]["properties"]["spec"], kind.spec, None)
+    return _build_node("", version["schema"]["openAPIV3Schema"]["properties"]["spec"], kind.spec, None)
 
 
-def _node(
+def _build_node(
     path: str, schema: Mapping[str, Any], model: type[Model] | None, check: Callable[[Any], object] | None
-) -> Node:
+) -> SchemaNode:
     if "items" in schema:
-        return Node(path, schema, check, item=_node(path, schema["items"], model, check))
+        return SchemaNode(path, schema, check, item=_build_node(path, schema["items"], model, check))
     if "properties" not in schema or model is None:
-        return Node(path, schema, check, plain=_is_reference(model))
-    texts = [each["rule"] for each in schema.get("x-kubernetes-validations", ())]
-    refused = {match[1] for text in texts if (match := _REFUSAL.fullmatch(text))}
+        return SchemaNode(path, schema, check, not_in_sql=_is_reference(model))
+    expressions = [each["rule"] for each in schema.get("x-kubernetes-validations", ())]
+    forbidden = {match[1] for text in expressions if (match := _FORBIDDEN_FIELD.fullmatch(text))}
     checks = {each.attribute: each.property.check for each in spec_fields(model)}
     references = (each for each in spec_fields(model) if each.property.reference in KINDS)
-    referring = {name: each.property for each in references for name in (each.attribute, each.property.resolves_to)}
+    reference_properties = {
+        name: each.property for each in references for name in (each.attribute, each.property.resolves_to)
+    }
     fields = {}
     for attribute, info in model.model_fields.items():
         name = info.alias or attribute
-        if name in refused or (not path and name in COMMON):
+        if name in forbidden or (not path and name in COMMON_FIELDS):
             continue
-        place = f"{path}.{name}".lstrip(".")
+        field_path = f"{path}.{name}".lstrip(".")
         inner = nested_model(info.annotation) or (model if _is_reference(model) else None)
-        found = _node(place, schema["properties"][name], inner, checks.get(attribute))
-        single = replace(found.item or found, referring=referring.get(attribute))
-        fields[name] = replace(found, item=single) if found.item else single
-    laws = (_law(text) for text in dict.fromkeys(texts) if not _REFUSAL.fullmatch(text))
-    return Node(path, schema, check, fields, None, tuple(law for law in laws if law.fields))
+        child = _build_node(field_path, schema["properties"][name], inner, checks.get(attribute))
+        single = replace(child.item or child, reference_property=reference_properties.get(attribute))
+        fields[name] = replace(child, item=single) if child.item else single
+    rules = (_compile_rule(text) for text in dict.fromkeys(expressions) if not _FORBIDDEN_FIELD.fullmatch(text))
+    return SchemaNode(path, schema, check, fields, None, tuple(rule for rule in rules if rule.fields))
 
 
 def _is_reference(model: type[Model] | None) -> bool:
@@ -125,5 +127,5 @@ def _is_reference(model: type[Model] | None) -> bool:
 
 
 @cache
-def _law(text: str) -> Law:
-    return Law(text, _ENVIRONMENT.compile(text), tuple(dict.fromkeys(_FIELD.findall(text))))
+def _compile_rule(text: str) -> CelRule:
+    return CelRule(text, _ENVIRONMENT.compile(text), tuple(dict.fromkeys(_FIELD.findall(text))))

@@ -24,28 +24,28 @@ from freehold.kinds.registry import KINDS
 from freehold.kinds.spec_fields import spec_fields
 from freehold.validation import validate_spec
 from tests.properties.corpus import Corpus
-from tests.properties.schemas import Law, Node, spec_node
-from tests.properties.texts import LONGEST_NAME, hostile
+from tests.properties.schemas import CelRule, SchemaNode, spec_node
+from tests.properties.texts import MAX_NAME_LENGTH, hostile_string
 
-MARK = "QX"
+PLACEHOLDER_PREFIX = "QX"
 """Prefix of every placeholder."""
-OWN = f"{MARK}A"
+OWN_PREFIX = f"{PLACEHOLDER_PREFIX}A"
 """Prefix of the placeholders of the spec itself, as opposed to those of referenced resources."""
-NAME = r"^[^\x00]+$"
+NAME_PATTERN = r"^[^\x00]+$"
 _PARTS: Mapping[object, int] = {split_in_database: 2, split_in_schema: 3}
-_PART = Node("", {"pattern": NAME, "minLength": 1})
-_RESOURCES = ("a", "b", "c")
+_PART = SchemaNode("", {"pattern": NAME_PATTERN, "minLength": 1})
+_RESOURCE_NAMES = ("a", "b", "c")
 _ATTEMPTS = 12
-_REPAIRS = 40
-_FAULTY = re.compile(r"spec\.(\w+)")
+_MAX_REPAIRS = 40
+_ERROR_FIELD = re.compile(r"spec\.(\w+)")
 
 
-class NoSuch(Exception):
+class GenerationFailed(Exception):
     """No valid value was found."""
 
 
 @dataclass(frozen=True)
-class Draft:
+class SpecDraft:
     """A spec in a benign and a hostile version.
 
     Attributes:
@@ -55,51 +55,51 @@ class Draft:
 
     kind: Kind
     tree: Mapping[str, Any]
-    texts: Mapping[str, str]
+    strings: Mapping[str, str]
 
     @cached_property
-    def tame(self) -> SnowflakeSpec:
+    def benign(self) -> SnowflakeSpec:
         return self.kind.spec.model_validate(self.tree)
 
     @cached_property
     def hostile(self) -> SnowflakeSpec:
-        return self.kind.spec.model_validate(self._replaced(self.tree))
+        return self.kind.spec.model_validate(self._substitute(self.tree))
 
-    def _replaced(self, value: Any) -> Any:
+    def _substitute(self, value: Any) -> Any:
         if isinstance(value, str):
-            if value.startswith(f'"{MARK}'):
-                return qualified(map(self._replaced, split(value)))
-            return self.texts.get(value, value)
+            if value.startswith(f'"{PLACEHOLDER_PREFIX}'):
+                return qualified(map(self._substitute, split(value)))
+            return self.strings.get(value, value)
         if isinstance(value, list):
-            return [self._replaced(each) for each in value]
-        return {name: self._replaced(each) for name, each in value.items()} if isinstance(value, Mapping) else value
+            return [self._substitute(each) for each in value]
+        return {name: self._substitute(each) for name, each in value.items()} if isinstance(value, Mapping) else value
 
 
 _corpus = cache(Corpus)
 
 
 @cache
-def mutable(kind: str) -> tuple[str, ...]:
+def mutable_fields(kind: str) -> tuple[str, ...]:
     """Return the fields that can change without changing the object's identity."""
     fixed = {each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY}
     return tuple(name for name in spec_node(kind).fields if name not in fixed)
 
 
-class Maker:
+class SpecGenerator:
     """Generates specs of one kind.
 
     Args:
         prefix: Prefix of the generated placeholders.
     """
 
-    def __init__(self, kind: Kind, rng: random.Random, mark: str = OWN) -> None:
-        self._mark = mark
+    def __init__(self, kind: Kind, rng: random.Random, prefix: str = OWN_PREFIX) -> None:
+        self._prefix = prefix
         self._kind, self._rng, self._root = kind, rng, spec_node(kind.name)
-        self._texts: dict[str, str] = {}
+        self._strings: dict[str, str] = {}
         self._bounds: dict[str, dict[str, int]] = {}
         self._names: list[str] = []
 
-    def spec(self) -> Draft:
+    def generate(self) -> SpecDraft:
         """Generate a valid spec.
 
         Raises:
@@ -108,13 +108,13 @@ class Maker:
         for _ in range(_ATTEMPTS):
             try:
                 tree = self._object(self._root)
-            except NoSuch:
+            except GenerationFailed:
                 continue
-            if draft := self._sound(tree):
+            if draft := self._make_valid(tree):
                 return draft
-        raise NoSuch(self._kind.name)
+        raise GenerationFailed(self._kind.name)
 
-    def changed(self, draft: Draft) -> Draft:
+    def mutate(self, draft: SpecDraft) -> SpecDraft:
         """Generate a spec for the same object with new values in some fields.
 
         Raises:
@@ -122,49 +122,49 @@ class Maker:
         """
         for _ in range(_ATTEMPTS):
             tree = dict(draft.tree)
-            for name in mutable(self._kind.name):
+            for name in mutable_fields(self._kind.name):
                 if self._rng.random() < 0.4:
                     self._change(self._root, tree, name, draft.tree)
-            if changed := self._sound(tree, draft.tree):
+            if changed := self._make_valid(tree, draft.tree):
                 return changed
-        raise NoSuch(self._kind.name)
+        raise GenerationFailed(self._kind.name)
 
-    def redrawn(self, *drafts: Draft) -> tuple[Draft, ...]:
+    def redraw_strings(self, *drafts: SpecDraft) -> tuple[SpecDraft, ...]:
         """Return the same specs with new hostile strings. This is much cheaper than generating new specs.
 
         Raises:
             GenerationFailed: The new strings make a spec invalid.
         """
-        written = repr([each.tree for each in drafts])
-        texts: dict[str, str] = {}
-        for tame in (each for each in self._bounds if each in written):
-            texts[tame] = self._unlike(tame, texts.values())
-        found = tuple(Draft(self._kind, each.tree, texts) for each in drafts)
+        serialized = repr([each.tree for each in drafts])
+        strings: dict[str, str] = {}
+        for placeholder in (each for each in self._bounds if each in serialized):
+            strings[placeholder] = self._distinct_hostile(placeholder, strings.values())
+        redrawn = tuple(SpecDraft(self._kind, each.tree, strings) for each in drafts)
         with suppress(ValidationError):
-            if texts and not any(validate_spec(self._kind, each.hostile) for each in found):
-                return found
-        raise NoSuch(self._kind.name)
+            if strings and not any(validate_spec(self._kind, each.hostile) for each in redrawn):
+                return redrawn
+        raise GenerationFailed(self._kind.name)
 
-    def _sound(self, tree: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> Draft | None:
+    def _make_valid(self, tree: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> SpecDraft | None:
         """Remove or change invalid fields until the spec passes validation. Return None if that fails."""
         tree = dict(tree)
         for _ in range(_ATTEMPTS):
-            draft = Draft(self._kind, tree, dict(self._texts))
+            draft = SpecDraft(self._kind, tree, dict(self._strings))
             try:
-                found = [*validate_spec(self._kind, draft.tame), *validate_spec(self._kind, draft.hostile)]
+                errors = [*validate_spec(self._kind, draft.benign), *validate_spec(self._kind, draft.hostile)]
             except ValidationError:
                 return None
-            if not found:
-                return draft if all(law.holds(tree, before) for law in self._root.laws) else None
-            names = {match[1] for each in found if (match := _FAULTY.match(each))}
+            if not errors:
+                return draft if all(rule.holds(tree, before) for rule in self._root.rules) else None
+            names = {match[1] for each in errors if (match := _ERROR_FIELD.match(each))}
             for name in sorted(names):
                 if before is None and name not in self._root.required and self._rng.random() < 0.7:
                     tree.pop(name, None)
-                elif name in self._root.fields and (before is None or name in mutable(self._kind.name)):
+                elif name in self._root.fields and (before is None or name in mutable_fields(self._kind.name)):
                     self._change(self._root, tree, name, before)
         return None
 
-    def _object(self, node: Node) -> dict[str, Any]:
+    def _object(self, node: SchemaNode) -> dict[str, Any]:
         state: dict[str, Any] = {}
         optional = [name for name in node.fields if name not in node.required]
         self._rng.shuffle(optional)
@@ -177,22 +177,22 @@ class Maker:
                 state[name] = default
             if self._rng.random() < share:
                 self._change(node, state, name, None)
-        return self._repaired(node, state)
+        return self._satisfy_rules(node, state)
 
-    def _repaired(self, node: Node, state: dict[str, Any]) -> dict[str, Any]:
-        for _ in range(_REPAIRS):
-            broken = [law for law in node.laws if not law.holds(state)]
+    def _satisfy_rules(self, node: SchemaNode, state: dict[str, Any]) -> dict[str, Any]:
+        for _ in range(_MAX_REPAIRS):
+            broken = [rule for rule in node.rules if not rule.holds(state)]
             if not broken:
                 return state
             self._change(node, state, self._rng.choice(self._rng.choice(broken).fields), None)
-        raise NoSuch(node.path)
+        raise GenerationFailed(node.path)
 
-    def _change(self, node: Node, state: dict[str, Any], name: str, before: Mapping[str, Any] | None) -> None:
+    def _change(self, node: SchemaNode, state: dict[str, Any], name: str, before: Mapping[str, Any] | None) -> None:
         """Change or remove a field, unless that increases the number of violated rules."""
         if name not in node.fields:
             return
-        laws = node.laws_of[name]
-        was, had = _broken(laws, state, before), dict(state)
+        rules = node.rules_by_field[name]
+        violations, previous = _count_violations(rules, state, before), dict(state)
         if name in state and name not in node.required and self._rng.random() < 0.5:
             del state[name]
             if (default := node.fields[name].schema.get("default")) is not None:
@@ -200,15 +200,15 @@ class Maker:
         else:
             try:
                 state[name] = self._value(node.fields[name])
-            except NoSuch:
+            except GenerationFailed:
                 return
-        if _broken(laws, state, before) > was:
+        if _count_violations(rules, state, before) > violations:
             state.clear()
-            state.update(had)
+            state.update(previous)
 
     # --- Values ---
 
-    def _value(self, node: Node) -> Any:
+    def _value(self, node: SchemaNode) -> Any:
         schema, rng = node.schema, self._rng
         if "enum" in schema:
             return rng.choice(schema["enum"])
@@ -225,65 +225,65 @@ class Maker:
                 low, high = schema.get("minimum", -3), schema.get("maximum", 2**31)
                 return rng.choice((low, high, min(low + 1, high), rng.randint(low, high)))
             case "string":
-                return self._text(node)
+                return self._string(node)
         raise TypeError(f"no values are known for {node.path}: {schema}")
 
-    def _list(self, node: Node) -> list[Any]:
+    def _list(self, node: SchemaNode) -> list[Any]:
         assert node.item is not None
-        least, most = node.schema.get("minItems", 0), node.schema.get("maxItems", 4)
-        found: list[Any] = []
+        min_items, max_items = node.schema.get("minItems", 0), node.schema.get("maxItems", 4)
+        items: list[Any] = []
         keys = node.schema.get("x-kubernetes-list-map-keys", ())
-        alone = bool(keys) or node.schema.get("x-kubernetes-list-type") == "set"
-        for _ in range(min(max(least, self._rng.choice((0, 1, 1, 2, 3))), most)):
+        unique = bool(keys) or node.schema.get("x-kubernetes-list-type") == "set"
+        for _ in range(min(max(min_items, self._rng.choice((0, 1, 1, 2, 3))), max_items)):
             each = self._value(node.item)
-            if not alone or _key(each, keys) not in [_key(other, keys) for other in found]:
-                found.append(each)
-        if len(found) < least:
-            raise NoSuch(node.path)
-        return found
+            if not unique or _key(each, keys) not in [_key(other, keys) for other in items]:
+                items.append(each)
+        if len(items) < min_items:
+            raise GenerationFailed(node.path)
+        return items
 
-    def _text(self, node: Node) -> str:
-        if node.plain:
-            return self._rng.choice(_RESOURCES)
+    def _string(self, node: SchemaNode) -> str:
+        if node.not_in_sql:
+            return self._rng.choice(_RESOURCE_NAMES)
         if node.check in _PARTS:
             # Use one database for all names, because many specs require that.
-            parts = [self._text(_PART) for _ in range(_PARTS[node.check])]
+            parts = [self._string(_PART) for _ in range(_PARTS[node.check])]
             return qualified((self._names[0], *parts[1:]))
-        if node.check or node.schema.get("pattern", NAME) != NAME:
-            return str(self._one_of(node, _corpus(self._kind.name).texts(node)))
+        if node.check or node.schema.get("pattern", NAME_PATTERN) != NAME_PATTERN:
+            return str(self._one_of(node, _corpus(self._kind.name).strings(node)))
         is_name = "pattern" in node.schema
         if is_name and self._names and self._rng.random() < 0.4:
             return self._rng.choice(self._names)
         shortest, longest = node.schema.get("minLength", 0), node.schema.get("maxLength", 4096)
         if not shortest and self._rng.random() < 0.1:
             return ""
-        tame = f"{self._mark}{len(self._texts):04}Z".ljust(shortest, "Z")
-        self._bounds[tame] = {"longest": min(longest, LONGEST_NAME), "shortest": shortest}
-        self._texts[tame] = self._unlike(tame, self._texts.values())
+        placeholder = f"{self._prefix}{len(self._strings):04}Z".ljust(shortest, "Z")
+        self._bounds[placeholder] = {"longest": min(longest, MAX_NAME_LENGTH), "shortest": shortest}
+        self._strings[placeholder] = self._distinct_hostile(placeholder, self._strings.values())
         if is_name:
-            self._names.append(tame)
-        return tame
+            self._names.append(placeholder)
+        return placeholder
 
-    def _unlike(self, tame: str, others: Collection[str]) -> str:
+    def _distinct_hostile(self, placeholder: str, others: Collection[str]) -> str:
         """Draw a hostile string that differs from the others. Placeholders are distinct, so a duplicate would hide a
         change.
         """
-        drawn = (hostile(self._rng, **self._bounds[tame]) for _ in range(_REPAIRS))
-        found = next((each for each in drawn if each not in others), None)
-        if found is None:
-            raise NoSuch(tame)
-        return found
+        drawn = (hostile_string(self._rng, **self._bounds[placeholder]) for _ in range(_MAX_REPAIRS))
+        candidate = next((each for each in drawn if each not in others), None)
+        if candidate is None:
+            raise GenerationFailed(placeholder)
+        return candidate
 
-    def _one_of(self, node: Node, values: Iterable[Any]) -> Any:
-        found = tuple(values)
-        if not found:
-            raise NoSuch(node.path)
-        return self._rng.choice(found)
+    def _one_of(self, node: SchemaNode, values: Iterable[Any]) -> Any:
+        options = tuple(values)
+        if not options:
+            raise GenerationFailed(node.path)
+        return self._rng.choice(options)
 
 
 def _key(item: Any, keys: Iterable[str]) -> Any:
     return tuple(item.get(key) for key in keys) if keys else item
 
 
-def _broken(laws: Iterable[Law], state: Mapping[str, Any], before: Mapping[str, Any] | None) -> int:
-    return sum(not law.holds(state, before) for law in laws)
+def _count_violations(rules: Iterable[CelRule], state: Mapping[str, Any], before: Mapping[str, Any] | None) -> int:
+    return sum(not rule.holds(state, before) for rule in rules)

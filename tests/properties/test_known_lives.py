@@ -8,13 +8,13 @@ from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
 from freehold.lifecycle.foresight import plan_create
 from tests.properties import surroundings
-from tests.properties.lives import Life
-from tests.properties.surroundings import Tree
-from tests.properties.world import NAMESPACE, World
+from tests.properties.lives import Lifecycle
+from tests.properties.surroundings import SpecTree
+from tests.properties.world import NAMESPACE, PropertyEnvironment
 
 IN_SCHEMA = {"databaseName": "SALES", "schemaName": "RAW", "name": "X"}
 INHERITED = {"onSchemaObject": {"inherited": {"objectTypePlural": "TABLES", "inSchemaRef": {"name": "twin"}}}}
-BASES: dict[str, Tree] = {
+BASES: dict[str, SpecTree] = {
     "Warehouse": {"name": "X"},
     "Table": {**IN_SCHEMA, "columns": [{"name": "A", "type": "INT"}, {"name": "B", "type": "TEXT"}]},
     "Tag": {**IN_SCHEMA, "propagate": "ON_DEPENDENCY"},
@@ -27,17 +27,17 @@ BASES: dict[str, Tree] = {
     "TagAssociation": {"tagRef": {"name": "twin"}, "tagValue": "a"},
 }
 SNOWPARK = {"warehouseType": "SNOWPARK-OPTIMIZED"}
-MEASURED = {
+DATA_METRICS = {
     "dataMetricSchedule": "5 MINUTE",
     "dataMetricFunctions": [{"function": "SNOWFLAKE.CORE.NULL_COUNT", "columns": ["A"], "suspend": True}],
 }
-OTHER = {"policy": "SALES.RAW.OTHER"}
-PROJECTED = {"columns": [{"name": "A", "projectionPolicy": OTHER}]}
+OTHER_POLICY = {"policy": "SALES.RAW.OTHER"}
+PROJECTED = {"columns": [{"name": "A", "projectionPolicy": OTHER_POLICY}]}
 QUOTED = {"columns": [{"name": "a) --", "type": "INT"}, {"name": "b", "type": "TEXT"}]}
 OTHER_QUERY = {"statement": "SELECT 'b'"}
 
 
-def _filtered(policy: str) -> Tree:
+def _with_row_access_policy(policy: str) -> SpecTree:
     return {"rowAccessPolicy": {"policyRef": {"name": policy}, "columns": ["A"]}}
 
 
@@ -58,14 +58,14 @@ CHANGES = [
     ("Task", {"after": [{"name": "NIGHTLY_LOAD"}]}, {"finalizeName": "NIGHTLY_LOAD"}),
     ("Task", {"overlapPolicy": "ALLOW_ALL_OVERLAP"}, {"allowOverlappingExecution": True}),
     ("View", {}, {"recursive": False}),
-    ("View", _filtered("twin"), OTHER_QUERY),
-    ("View", _filtered("twin"), {**_filtered("orders-by-region"), **OTHER_QUERY}),
+    ("View", _with_row_access_policy("twin"), OTHER_QUERY),
+    ("View", _with_row_access_policy("twin"), {**_with_row_access_policy("orders-by-region"), **OTHER_QUERY}),
     ("View", {"columns": [{"name": "A", "maskingPolicy": {"policyRef": {"name": "twin"}}}]}, OTHER_QUERY),
     ("View", PROJECTED, OTHER_QUERY),
     ("View", {}, {**PROJECTED, **OTHER_QUERY}),
-    ("View", {"aggregationPolicy": OTHER}, {"aggregationPolicy": {**OTHER, "entityKey": ["A"]}}),
-    ("View", MEASURED, OTHER_QUERY),
-    ("View", MEASURED, MEASURED | OTHER_QUERY),
+    ("View", {"aggregationPolicy": OTHER_POLICY}, {"aggregationPolicy": {**OTHER_POLICY, "entityKey": ["A"]}}),
+    ("View", DATA_METRICS, OTHER_QUERY),
+    ("View", DATA_METRICS, DATA_METRICS | OTHER_QUERY),
     ("FunctionSQL", {"volatility": "IMMUTABLE", "returnsNotNull": False}, {}),
     ("ResourceMonitor", {"notifyUsers": ["LOADER", "LOADER"]}, {}),
     ("GrantPrivilegesToAccountRole", {"privileges": ["SELECT"]}, {"privileges": ["INSERT"]}),
@@ -75,51 +75,53 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("kind", "before", "after"), CHANGES, ids=str)
-async def test_update_from_one_spec_to_another_converges(world: World, kind: str, before: Tree, after: Tree) -> None:
+async def test_update_from_one_spec_to_another_converges(
+    env: PropertyEnvironment, kind: str, before: SpecTree, after: SpecTree
+) -> None:
     first, second = {**BASES[kind], **before}, {**BASES[kind], **after}
-    await Life(world, KINDS[kind]).run(first, second, second)
+    await Lifecycle(env, KINDS[kind]).run(first, second, second)
 
 
-async def test_packages_stay_managed_without_snowpark(world: World) -> None:
-    bare = surroundings.sample("FunctionPython")
+async def test_packages_stay_managed_without_snowpark(env: PropertyEnvironment) -> None:
+    bare = surroundings.sample_fields("FunctionPython")
     full = {**bare, "snowparkPackage": "snowflake-snowpark-python"}
-    await Life(world, KINDS["FunctionPython"]).run(full, full, bare)
+    await Lifecycle(env, KINDS["FunctionPython"]).run(full, full, bare)
 
 
-async def _applied(world: World, kind: str, fields: Tree) -> str:
-    return await world.apply(Key(kind, NAMESPACE, "x"), {**BASES[kind], **fields})
+async def _apply(env: PropertyEnvironment, kind: str, fields: SpecTree) -> str:
+    return await env.apply(Key(kind, NAMESPACE, "x"), {**BASES[kind], **fields})
 
 
-async def test_warehouse_is_not_suspended_if_type_is_unchanged(world: World) -> None:
-    world.reset()
-    assert not await _applied(world, "Warehouse", {"warehouseType": "STANDARD"})
-    assert not await _applied(world, "Warehouse", {})
-    assert world.written[1:] == ["""ALTER WAREHOUSE "X" SET WAREHOUSE_TYPE = 'STANDARD'"""]
+async def test_warehouse_is_not_suspended_if_type_is_unchanged(env: PropertyEnvironment) -> None:
+    env.reset()
+    assert not await _apply(env, "Warehouse", {"warehouseType": "STANDARD"})
+    assert not await _apply(env, "Warehouse", {})
+    assert env.written[1:] == ["""ALTER WAREHOUSE "X" SET WAREHOUSE_TYPE = 'STANDARD'"""]
 
 
-async def test_rejected_redefinition_is_reported_and_does_not_block_later_ones(world: World) -> None:
-    world.reset()
-    assert not await _applied(world, "FunctionSQL", {"volatility": "IMMUTABLE", "returnsNotNull": True})
-    assert "with another VOLATILITY" in await _applied(world, "FunctionSQL", {})
-    assert not await _applied(world, "FunctionSQL", {"volatility": "IMMUTABLE", "body": "2"})
+async def test_rejected_redefinition_is_reported_and_does_not_block_later_ones(env: PropertyEnvironment) -> None:
+    env.reset()
+    assert not await _apply(env, "FunctionSQL", {"volatility": "IMMUTABLE", "returnsNotNull": True})
+    assert "with another VOLATILITY" in await _apply(env, "FunctionSQL", {})
+    assert not await _apply(env, "FunctionSQL", {"volatility": "IMMUTABLE", "body": "2"})
 
 
-async def test_referenced_name_is_validated_like_literal_name(world: World) -> None:
-    world.reset()
-    assert not await world.apply(Key("User", NAMESPACE, "u"), {"name": "A, B"})
-    trouble = await _applied(world, "ResourceMonitor", {"notifyUserRefs": [{"name": "u"}]})
-    assert trouble.startswith("ValidationFailed: spec.notifyUserRefs[0]: 'A, B' has a comma")
+async def test_referenced_name_is_validated_like_literal_name(env: PropertyEnvironment) -> None:
+    env.reset()
+    assert not await env.apply(Key("User", NAMESPACE, "u"), {"name": "A, B"})
+    problem = await _apply(env, "ResourceMonitor", {"notifyUserRefs": [{"name": "u"}]})
+    assert problem.startswith("ValidationFailed: spec.notifyUserRefs[0]: 'A, B' has a comma")
 
 
 ALERT = {**IN_SCHEMA, "schedule": "5 MINUTE", "condition": "SELECT 1", "action": "SELECT 2"}
-BIRTHS = [
+CREATIONS = [
     ("Task", {"schedule": "5 MINUTE", "suspend": False}, 2),
     ("Task", {"suspend": True}, 1),
     ("Task", {"after": [{"name": "NIGHTLY_LOAD"}], "suspend": False}, 3),
     ("Task", {"finalizeName": "NIGHTLY_LOAD"}, 2),
     ("Alert", {**ALERT, "suspend": False}, 2),
     ("Alert", {**ALERT, "suspend": True}, 1),
-    ("View", MEASURED, 4),
+    ("View", DATA_METRICS, 4),
     ("FunctionSQL", {"logLevel": "WARN"}, 2),
     (
         "Table",
@@ -138,39 +140,39 @@ BIRTHS = [
 ]
 
 
-@pytest.mark.parametrize(("name", "fields", "count"), BIRTHS, ids=str)
-async def test_plan_of_new_object_matches_sent_statements(world: World, name: str, fields: Tree, count: int) -> None:
+@pytest.mark.parametrize(("name", "fields", "count"), CREATIONS, ids=str)
+async def test_plan_of_new_object_matches_sent_statements(
+    env: PropertyEnvironment, name: str, fields: SpecTree, count: int
+) -> None:
     kind, tree = KINDS[name], {**BASES.get(name, {}), **fields}
-    world.reset()
-    world.accounts.run("ALTER TASK SALES.RAW.NIGHTLY_LOAD SUSPEND")
-    await world.apply(Key(name, NAMESPACE, "x"), tree)
-    (target,) = world.claimed(kind)
-    plan = plan_create(kind, target, surroundings.resolved(kind, kind.spec.model_validate(tree)))
-    assert [each.text for each in plan] == world.written
+    env.reset()
+    env.accounts.run("ALTER TASK SALES.RAW.NIGHTLY_LOAD SUSPEND")
+    await env.apply(Key(name, NAMESPACE, "x"), tree)
+    (target,) = env.claimed(kind)
+    plan = plan_create(kind, target, surroundings.resolve_references(kind, kind.spec.model_validate(tree)))
+    assert [each.text for each in plan] == env.written
     assert len(plan) == count
 
 
-async def test_tag_association_waits_for_referenced_function_and_uses_its_signature(world: World) -> None:
-    world.reset()
+async def test_tag_association_waits_for_referenced_function_and_uses_its_signature(env: PropertyEnvironment) -> None:
+    env.reset()
     fields = {"objectType": "FUNCTION", "objectRef": {"kind": "FunctionSQL", "name": "x"}}
-    assert "FunctionSQL n/x in spec.objectRef" in await _applied(world, "TagAssociation", fields)
-    assert not await _applied(world, "FunctionSQL", {"arguments": [{"name": "A", "type": "INT"}]})
-    assert not await _applied(world, "TagAssociation", fields)
-    assert world.written[-1].startswith('ALTER FUNCTION "SALES"."RAW"."X"(NUMBER) SET TAG')
+    assert "FunctionSQL n/x in spec.objectRef" in await _apply(env, "TagAssociation", fields)
+    assert not await _apply(env, "FunctionSQL", {"arguments": [{"name": "A", "type": "INT"}]})
+    assert not await _apply(env, "TagAssociation", fields)
+    assert env.written[-1].startswith('ALTER FUNCTION "SALES"."RAW"."X"(NUMBER) SET TAG')
 
 
-async def test_tag_association_rejects_reference_of_other_type(world: World) -> None:
-    world.reset()
+async def test_tag_association_rejects_reference_of_other_type(env: PropertyEnvironment) -> None:
+    env.reset()
     fields = {"objectType": "USER", "objectRef": {"kind": "Warehouse", "name": "twin"}}
-    assert "set objectType to WAREHOUSE" in await _applied(world, "TagAssociation", fields)
-    assert not world.written
+    assert "set objectType to WAREHOUSE" in await _apply(env, "TagAssociation", fields)
+    assert not env.written
 
 
-async def test_public_role_cannot_be_assigned_through_reference(world: World) -> None:
-    world.reset()
-    await world.apply(
-        Key("AccountRole", NAMESPACE, "p"), {"name": "PUBLIC", "managementPolicies": {"observeOnly": True}}
-    )
+async def test_public_role_cannot_be_assigned_through_reference(env: PropertyEnvironment) -> None:
+    env.reset()
+    await env.apply(Key("AccountRole", NAMESPACE, "p"), {"name": "PUBLIC", "managementPolicies": {"observeOnly": True}})
     spec = {"roleRef": {"name": "p"}, "toUser": "LOADER"}
-    assert "everybody has PUBLIC" in await world.apply(Key("AccountRoleAssignment", NAMESPACE, "x"), spec)
-    assert not world.written
+    assert "everybody has PUBLIC" in await env.apply(Key("AccountRoleAssignment", NAMESPACE, "x"), spec)
+    assert not env.written

@@ -14,13 +14,13 @@ from freehold.kinds.property import UNSET, Change
 from freehold.kinds.registry import KINDS
 from freehold.observation import UNKNOWN
 from tests.properties import surroundings
-from tests.properties.edits import removable
-from tests.properties.lives import Record
+from tests.properties.edits import removable_fields
+from tests.properties.lives import LifecycleRunner
 from tests.properties.schemas import spec_node
-from tests.properties.specs import mutable
-from tests.properties.world import World
+from tests.properties.specs import mutable_fields
+from tests.properties.world import PropertyEnvironment
 
-FEWEST_WHOLE, MOST_BEGUN = 2, 100
+MIN_COMPLETED, MAX_LIFECYCLES = 2, 100
 
 
 def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
@@ -37,47 +37,51 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
         yield "set", name
         if name not in altered or f"{kind.name}.{name}" in surroundings.ONLY_SET:
             continue
-        if name in mutable(kind.name):
+        if name in mutable_fields(kind.name):
             yield "changed", name
-        if name in removable(kind.name, root) and not altered[name].reset.keep:
+        if name in removable_fields(kind.name, root) and not altered[name].reset.keep:
             yield "removed", name
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-async def test_lifecycles_set_change_and_remove_every_field(world: World, kind: Kind) -> None:
-    record, goals = Record(), set(_goals(kind))
+async def test_lifecycles_set_change_and_remove_every_field(env: PropertyEnvironment, kind: Kind) -> None:
+    runner, goals = LifecycleRunner(), set(_goals(kind))
     rng = random.Random(kind.name)  # noqa: S311  # not for cryptography
-    for number in range(MOST_BEGUN):
-        left = sorted({name for _, name in (goals - record.fields or goals)})
+    for number in range(MAX_LIFECYCLES):
+        uncovered = sorted({name for _, name in (goals - runner.fields or goals)})
         # Sometimes request a single field, because fields can conflict with each other.
-        wanted = rng.sample(left, 1 if number % 3 == 2 else len(left))
-        await record.live(world, kind, f"{kind.name}/{number}", wanted)
-        assert not record.failures, record.failures[0]
-        if goals <= record.fields and record.whole >= FEWEST_WHOLE:
+        wanted = rng.sample(uncovered, 1 if number % 3 == 2 else len(uncovered))
+        await runner.run(env, kind, f"{kind.name}/{number}", wanted)
+        assert not runner.failures, runner.failures[0]
+        if goals <= runner.fields and runner.completed >= MIN_COMPLETED:
             return
-    pytest.fail(f"{record.whole} whole lives, none with {sorted(goals - record.fields)}; refused: {record.refused}")
+    pytest.fail(
+        f"{runner.completed} whole lives, none with {sorted(goals - runner.fields)}; refused: {runner.rejected}"
+    )
 
 
 @pytest.mark.parametrize(
-    ("mistake", "found"),
+    ("mistake", "message"),
     [
         pytest.param({"sql": "AUTO_STOP"}, "invalid property", id="a keyword that Snowflake doesn't know"),
-        pytest.param({"observe": lambda seen: seen.row["max_cluster_count"]}, "NotConverging", id="another column"),
-        pytest.param({"observe": lambda _seen: UNKNOWN}, "never compared", id="a column that isn't there"),
+        pytest.param(
+            {"observe": lambda observation: observation.row["max_cluster_count"]}, "NotConverging", id="another column"
+        ),
+        pytest.param({"observe": lambda _observation: UNKNOWN}, "never compared", id="a column that isn't there"),
         pytest.param({"reset": UNSET}, "autoSuspend is 0, in a new object 600", id="a reset to something else"),
     ],
 )
 async def test_mistake_in_kind_declaration_is_detected(
-    world: World, monkeypatch: pytest.MonkeyPatch, mistake: dict[str, Any], found: str
+    env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch, mistake: dict[str, Any], message: str
 ) -> None:
-    kind, record = KINDS["Warehouse"], Record()
+    kind, runner = KINDS["Warehouse"], LifecycleRunner()
     fields = (
         replace(each, property=replace(each.property, **mistake)) if each.name == "autoSuspend" else each
         for each in kind.fields
     )
     monkeypatch.setitem(vars(kind), "fields", tuple(fields))
-    for number in range(MOST_BEGUN):
-        await record.live(world, kind, str(number), ["autoSuspend"])
-        if any(found in each for each in record.failures):
+    for number in range(MAX_LIFECYCLES):
+        await runner.run(env, kind, str(number), ["autoSuspend"])
+        if any(message in each for each in runner.failures):
             return
-    pytest.fail(f"not found in {record}")
+    pytest.fail(f"not found in {runner}")

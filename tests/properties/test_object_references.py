@@ -7,8 +7,8 @@ import pytest
 from freehold.kinds.object_references import TYPES
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
-from tests.properties.surroundings import Tree
-from tests.properties.world import NAMESPACE, World
+from tests.properties.surroundings import SpecTree
+from tests.properties.world import NAMESPACE, PropertyEnvironment
 
 TABLE = {"objectType": "TABLE", "objectRef": {"kind": "Table", "name": "sales-raw-orders"}}
 DATABASE = {"objectType": "DATABASE", "objectRef": {"kind": "Database", "name": "sales"}}
@@ -17,8 +17,8 @@ STEWARD = {"accountRole": "DATA_STEWARD"}
 READER = {"databaseRole": "SALES.READER"}
 
 
-def _grants(**other: str) -> list[tuple[str, Tree]]:
-    table, database = {**TABLE, **other}, {**DATABASE, **other}
+def _grants(**overrides: str) -> list[tuple[str, SpecTree]]:
+    table, database = {**TABLE, **overrides}, {**DATABASE, **overrides}
     return [
         ("GrantOwnership", {**STEWARD, **table}),
         ("GrantPrivilegesToAccountRole", {**STEWARD, "privileges": ["SELECT"], "onSchemaObject": table}),
@@ -28,27 +28,27 @@ def _grants(**other: str) -> list[tuple[str, Tree]]:
 
 
 @pytest.mark.parametrize(("kind", "spec"), _grants())
-async def test_grant_targets_object_of_referenced_resource(world: World, kind: str, spec: Tree) -> None:
-    world.reset()
-    assert not await world.apply(Key(kind, NAMESPACE, "x"), spec)
+async def test_grant_targets_object_of_referenced_resource(env: PropertyEnvironment, kind: str, spec: SpecTree) -> None:
+    env.reset()
+    assert not await env.apply(Key(kind, NAMESPACE, "x"), spec)
     on = 'DATABASE "SALES"' if "onAccountObject" in spec else ORDERS
-    (statement,) = world.written
+    (statement,) = env.written
     assert f" ON {on} TO " in statement
 
 
 @pytest.mark.parametrize(("kind", "spec"), _grants())
-async def test_allow_lists_apply_to_referenced_object(world: World, kind: str, spec: Tree) -> None:
-    what = "Database" if "onAccountObject" in spec else "Schema"
-    world.reset({f"allowed{what}s": ["OTHER"]})
-    assert (await world.apply(Key(kind, NAMESPACE, "x"), spec)).startswith(f"{what}NotAllowed")
-    assert not world.written
+async def test_allow_lists_apply_to_referenced_object(env: PropertyEnvironment, kind: str, spec: SpecTree) -> None:
+    container = "Database" if "onAccountObject" in spec else "Schema"
+    env.reset({f"allowed{container}s": ["OTHER"]})
+    assert (await env.apply(Key(kind, NAMESPACE, "x"), spec)).startswith(f"{container}NotAllowed")
+    assert not env.written
 
 
 @pytest.mark.parametrize(("kind", "spec"), [*_grants(objectType="VIEW")[:-1], _grants(objectType="USER")[-1]])
-async def test_reference_to_other_object_type_is_rejected(world: World, kind: str, spec: Tree) -> None:
-    world.reset()
-    assert "set objectType to " in await world.apply(Key(kind, NAMESPACE, "x"), spec)
-    assert not world.written
+async def test_reference_to_other_object_type_is_rejected(env: PropertyEnvironment, kind: str, spec: SpecTree) -> None:
+    env.reset()
+    assert "set objectType to " in await env.apply(Key(kind, NAMESPACE, "x"), spec)
+    assert not env.written
 
 
 def test_every_object_kind_except_share_can_be_referenced_by_its_type() -> None:

@@ -8,12 +8,12 @@ from freehold.securables import SECURABLES, SecurableScope, SecurableType
 from freehold_devstack.snowflake.statements import parse
 from tests.properties.reading import TYPES
 
-TO_COME = [
+FUTURE_GRANT_TYPES = [
     each for each in SECURABLES.values() if each.scope is not SecurableScope.ACCOUNT and each.keyword != "DATABASE ROLE"
 ]
 
 
-@pytest.mark.parametrize("object_type", TO_COME, ids=lambda each: each.words)
+@pytest.mark.parametrize("object_type", FUTURE_GRANT_TYPES, ids=lambda each: each.words)
 def test_emulator_parses_every_future_grant(object_type: SecurableType) -> None:
     for privilege in object_type.privileges or ("USAGE",):
         parse(f'GRANT {privilege} ON FUTURE {object_type.plural} IN DATABASE "D" TO ROLE "R"', TYPES)

@@ -6,17 +6,21 @@ import pytest
 
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Object
-from tests.properties.utilities import check_exports, live_statements
-from tests.properties.world import World
+from tests.properties.utilities import assert_no_exportable_secret, run_sql_statement_lifecycle
+from tests.properties.world import PropertyEnvironment
 
 
-async def test_script_is_split_run_once_rerun_on_force_new_and_reverted(world: World) -> None:
+async def test_script_is_split_run_once_rerun_on_force_new_and_reverted(env: PropertyEnvironment) -> None:
     for number in range(25):
-        await live_statements(world, str(number))
+        await run_sql_statement_lifecycle(env, str(number))
 
 
 def test_secret_in_column_not_marked_sensitive_is_detected() -> None:
     spec = {"sqlStatement": 'CALL "P"(1234)'}
-    check_exports(KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"definition": spec["sqlStatement"]}}}))
+    assert_no_exportable_secret(
+        KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"definition": spec["sqlStatement"]}}})
+    )
     with pytest.raises(AssertionError, match="shows a secret"):
-        check_exports(KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"new": spec["sqlStatement"]}}}))
+        assert_no_exportable_secret(
+            KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"new": spec["sqlStatement"]}}})
+        )

@@ -9,7 +9,7 @@ from functools import partial
 from freehold import bodies, datatypes, returned
 from freehold.kinds.columns import parse_column_type
 
-LONGEST_NAME = 255
+MAX_NAME_LENGTH = 255
 
 _FRAGMENTS = (
     "'", "''", '"', '""', "\\", "\\'", "\\\\", "$$", "$", ";", "--", "//", "/*", "*/", "\n", "\r\n", "\t", " ", ".",
@@ -19,10 +19,10 @@ _FRAGMENTS = (
 )  # fmt: skip
 
 
-def hostile(rng: random.Random, *, longest: int = LONGEST_NAME, shortest: int = 1) -> str:
+def hostile_string(rng: random.Random, *, longest: int = MAX_NAME_LENGTH, shortest: int = 1) -> str:
     """Return a string of fragments that are special to some parser. The length limits are in characters."""
     if rng.random() < 0.03:  # maximum length
-        return (rng.choice(_FRAGMENTS) * LONGEST_NAME)[: min(longest, LONGEST_NAME)].ljust(shortest, "x")
+        return (rng.choice(_FRAGMENTS) * MAX_NAME_LENGTH)[: min(longest, MAX_NAME_LENGTH)].ljust(shortest, "x")
     text = "".join(rng.choices(_FRAGMENTS, k=rng.randint(1, 6)))
     return text[:longest].ljust(shortest, "x")
 
@@ -43,7 +43,7 @@ DATA_TYPES = (
     "NUMBER(38, 0)", "int", "VARCHAR(16777216)", "text", "BOOLEAN", "TIMESTAMP_NTZ(9)", "VARIANT", "DATE", "FLOAT",
     "BINARY(10)", "ARRAY", "OBJECT", "TIME(0)", "decimal(10,2)", " varchar ( 5 ) ", "double precision",
 )  # fmt: skip
-OTHERS = (
+OTHER_VALUES = (
     # Names.
     "DB.S.N", '"d;b"."s.--"."n""\'"', "DB.R", '"d\'$$"."r\\"', "N", '"\u202e\U0001f600"."$$"."/*"',
     # Schedules, addresses, characters and JSON documents.
@@ -51,7 +51,7 @@ OTHERS = (
     "198.51.100.7", "|", "'", "\\", ",", '"', "\t", "NONE", '{"a": "it\'s; -- $$"}', "{}", "AUTO",
 )  # fmt: skip
 
-_OF_SQL: Mapping[Callable[..., object], tuple[str, ...]] = {
+_SQL_CANDIDATES: Mapping[Callable[..., object], tuple[str, ...]] = {
     bodies.check_expression: EXPRESSIONS,
     bodies.check_query: QUERIES,
     bodies.check_statement: STATEMENTS,
@@ -61,13 +61,13 @@ _OF_SQL: Mapping[Callable[..., object], tuple[str, ...]] = {
 }
 
 
-def written(check: Callable[[str], object]) -> tuple[str, ...]:
+def candidates_for(check: Callable[[str], object]) -> tuple[str, ...]:
     """Return candidate strings for a field with this validator. The validator may reject some of them."""
     while isinstance(check, partial):
         check = check.func
-    return _OF_SQL.get(check, OTHERS)
+    return _SQL_CANDIDATES.get(check, OTHER_VALUES)
 
 
 def is_sql(check: Callable[[str], object]) -> bool:
     """Return True if the validator is for SQL or a data type. Such validators check only the structure."""
-    return written(check) is not OTHERS
+    return candidates_for(check) is not OTHER_VALUES

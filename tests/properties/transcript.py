@@ -12,21 +12,21 @@ from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
 from freehold.snowflake.driver import StatementResult
 from freehold.sql import Sql
-from tests.model.account import Wire
-from tests.properties.lives import Record
+from tests.model.account import SqlConnection
+from tests.properties.lives import LifecycleRunner
 from tests.properties.schemas import spec_node
-from tests.properties.surroundings import Tree
-from tests.properties.world import World
+from tests.properties.surroundings import SpecTree
+from tests.properties.world import PropertyEnvironment
 
 _TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[\d.]*|\w{8}-\w{4}-\w{4}-\w{4}-\w{12}")
 
 
-class _Printing(World):
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
+class _Printing(PropertyEnvironment):
+    async def _execute(self, wire: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
         print("SQL", json.dumps(statement.text))  # noqa: T201
         return await super()._execute(wire, statement, query_tag)
 
-    async def apply(self, key: Key, tree: Tree, **metadata: Any) -> str:
+    async def apply(self, key: Key, tree: SpecTree, **metadata: Any) -> str:
         problem = await super().apply(key, tree, **metadata)
         stored = self.get(key)
         state = [stored and stored.status, [(each.name, each.labels, each.spec) for each in self._claims()]]
@@ -36,13 +36,13 @@ class _Printing(World):
 
 async def _main() -> None:
     world = _Printing()
-    await world.furnish()
+    await world.create_prerequisites()
     for name in sorted(KINDS):
-        record, fields = Record(), sorted(spec_node(name).fields)
+        record, fields = LifecycleRunner(), sorted(spec_node(name).fields)
         for number in range(15 if name in ("Table", "View") else 5):
             wanted = random.Random(number).sample(fields, len(fields))  # noqa: S311
-            await record.live(world, KINDS[name], f"{name}/{number}", wanted)
-        print("KIND", name, record.whole, len(record.failures))  # noqa: T201
+            await record.run(world, KINDS[name], f"{name}/{number}", wanted)
+        print("KIND", name, record.completed, len(record.failures))  # noqa: T201
 
 
 if __name__ == "__main__":

@@ -14,8 +14,8 @@ from freehold.kinds.utility.sqlstatement import SQLStatementSpec, execute_hash
 from freehold.kube.objects import Key, Object
 from freehold.recreation import FORCE_NEW_ANNOTATION
 from tests.properties import surroundings, texts
-from tests.properties.surroundings import Tree
-from tests.properties.world import NAMESPACE, World
+from tests.properties.surroundings import SpecTree
+from tests.properties.world import NAMESPACE, PropertyEnvironment
 
 _KEY = Key("SQLStatement", NAMESPACE, "living")
 _SEPARATORS = (";", ";;\n", " -- it's; DROP\n;", '; // $$ "\r\n', "/* ; ' */;/* BEGIN */")
@@ -23,11 +23,11 @@ _BODIES = (
     "SELECT 'it''s; --' AS \"a;b\"", "CALL P('x;', $$y'; DROP$$)", "BEGIN SELECT 1; SELECT ';'; END",
     "BEGIN BEGIN SELECT CASE WHEN TRUE THEN 'END;' END; END; /* END; */ SELECT 2; END",
 )  # fmt: skip
-_TELLING = 8
+_MIN_SECRET_LENGTH = 8
 """Minimum length of a secret that is unlikely to appear elsewhere by chance."""
 
 
-async def live_statements(world: World, seed: str) -> None:
+async def run_sql_statement_lifecycle(env: PropertyEnvironment, seed: str) -> None:
     """Run a SQLStatement that creates tasks with hostile strings, and assert that each statement is sent once,
     unchanged.
     """
@@ -36,51 +36,52 @@ async def live_statements(world: World, seed: str) -> None:
     def script(statements: Sequence[str]) -> str:
         return "".join(each + rng.choice(_SEPARATORS) for each in statements).removesuffix(";")
 
-    async def sends(expected: Sequence[str], tree: Tree, reason: str = "", **metadata: object) -> None:
-        world.written.clear()
-        trouble = await world.apply(_KEY, tree, **metadata)
-        assert (world.written, trouble.partition(":")[0]) == (expected, reason), f"{world.written}, {trouble}: {tree}"
+    async def assert_sends(expected: Sequence[str], tree: SpecTree, reason: str = "", **metadata: object) -> None:
+        env.written.clear()
+        problem = await env.apply(_KEY, tree, **metadata)
+        assert (env.written, problem.partition(":")[0]) == (expected, reason), f"{env.written}, {problem}: {tree}"
 
     names = [
-        sql.identifier("SALES", "RAW", f"{at}{texts.hostile(rng, longest=254)}").text for at in range(rng.randint(1, 4))
+        sql.identifier("SALES", "RAW", f"{index}{texts.hostile_string(rng, longest=254)}").text
+        for index in range(rng.randint(1, 4))
     ]
     first, second = (
         [
-            f"CREATE TASK {it} COMMENT = {sql.literal(mark + texts.hostile(rng)).text} AS {rng.choice(_BODIES)}"
-            for it in names
+            f"CREATE TASK {item} COMMENT = {sql.literal(prefix + texts.hostile_string(rng)).text} AS {rng.choice(_BODIES)}"
+            for item in names
         ]
-        for mark in "12"
+        for prefix in "12"
     )
     revert = [f"DROP TASK {each}" for each in names]
-    world.reset()
+    env.reset()
     old = {
         "execute": script(first),
         "revert": script(revert),
         **rng.choice([{}, {"observe": f"DESCRIBE TASK {names[-1]}"}]),
     }
-    await sends(first, old)
-    await sends([], old)
+    await assert_sends(first, old)
+    await assert_sends([], old)
     new = {**old, "execute": script(second)}
-    await sends([], new, "ImmutableField")
-    await sends(
+    await assert_sends([], new, "ImmutableField")
+    await assert_sends(
         [*revert, *second], new, annotations={FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(new))}
     )
-    await sends([], new)
-    await sends(revert, new, deletionTimestamp="2026-11-30T13:00:00Z")
-    assert world.get(_KEY) is None, "the resource stays"
-    assert not world.claimed(KINDS["Task"]), "a claim stays"
+    await assert_sends([], new)
+    await assert_sends(revert, new, deletionTimestamp="2026-11-30T13:00:00Z")
+    assert env.get(_KEY) is None, "the resource stays"
+    assert not env.claimed(KINDS["Task"]), "a claim stays"
 
 
-def check_exports(kind: Kind, resource: Object) -> None:
+def assert_no_exportable_secret(kind: Kind, resource: Object) -> None:
     """Assert that no status path that a FieldExport can copy to a ConfigMap contains a secret from the spec."""
-    given = [resource.spec.get(each.name) for each in kind.fields if each.property.secret]
-    given += [value for data in surroundings.SECRETS.values() for value in data.values()]
-    secrets = [each.strip() for each in given if isinstance(each, str) and len(each.strip()) >= _TELLING]
+    candidates = [resource.spec.get(each.name) for each in kind.fields if each.property.secret]
+    candidates += [value for data in surroundings.SECRETS.values() for value in data.values()]
+    secrets = [each.strip() for each in candidates if isinstance(each, str) and len(each.strip()) >= _MIN_SECRET_LENGTH]
     for path in (each for each in _paths(resource.status) if _is_admitted(kind.name, each)):
-        shown = exports.serialize_value(exports.value_at(resource.status, path))
+        exported = exports.serialize_value(exports.value_at(resource.status, path))
         for each in secrets:
             in_json = exports.serialize_value([each])[2:-2]
-            assert all(it not in shown for it in (each, in_json)), f"{'.'.join(path)} shows a secret"
+            assert all(item not in exported for item in (each, in_json)), f"{'.'.join(path)} shows a secret"
 
 
 def _paths(node: object) -> Iterator[exports.StatusPath]:

@@ -29,43 +29,43 @@ from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.journal import Journal
 from freehold_devstack.snowflake.queries import QueryHistory
 from freehold_devstack.snowflake.state import StateLine
-from tests.model.account import OURS, Direct, InProcess, Wire
-from tests.model.statements import Client
+from tests.model.account import OUR_ROLE, DirectConnection, InProcessAccount, SqlConnection
+from tests.model.statements import InterceptedClient
 from tests.properties import surroundings
-from tests.properties.surroundings import Tree
-from tests.unit.reconciler.world import ACCOUNT, SETTINGS, Api, Copies, Fuse, services
+from tests.properties.surroundings import SpecTree
+from tests.unit.reconciler.world import ACCOUNT, SETTINGS, CrashingKube, CrashPoint, FrozenReflector, build_dependencies
 
 NAMESPACE = "n"
 _READS = ("SHOW ", "DESCRIBE ", "SELECT ", "LIST ")
 _PATHS = {name: kind.resource.path for name, kind in KINDS.items()} | {"SQLStatement": SQL_STATEMENT.resource.path}
-_BEGIN = 1_800_000_000
+_START_SECONDS = 1_800_000_000
 
 
-class Accounts(InProcess):
+class RestorableAccounts(InProcessAccount):
     """Freehold's account and its peer accounts."""
 
     def __init__(self) -> None:
-        ticks = (_BEGIN + number / 1000 for number in itertools.count())
+        ticks = (_START_SECONDS + number / 1000 for number in itertools.count())
         self._engine = Engine(clock=ticks.__next__)
         self._engine.add_accounts(*surroundings.ACCOUNTS)
 
-    async def connect(self) -> Wire:
-        wire = Direct(self._engine)
-        await wire.execute(keywords("USE WAREHOUSE READING"))
-        return wire
+    async def connect(self) -> SqlConnection:
+        connection = DirectConnection(self._engine)
+        await connection.execute(keywords("USE WAREHOUSE READING"))
+        return connection
 
     def run(self, statement: str) -> None:
         """Execute a statement as another user with Freehold's role."""
-        self._engine.run_as(statement, role=OURS)
+        self._engine.run_as(statement, role=OUR_ROLE)
 
-    def saved(self) -> list[StateLine]:
+    def snapshot(self) -> list[StateLine]:
         """Return a snapshot of all accounts."""
-        found = []
+        lines = []
         for name, account in self._engine.accounts.items():
             catalog, ids = account.catalog, range(account.catalog.next_id)
             grants = [grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each))]
-            found.append(StateLine(name, None, [catalog[each] for each in ids], grants))
-        return found
+            lines.append(StateLine(name, None, [catalog[each] for each in ids], grants))
+        return lines
 
     def restore(self, saved: list[StateLine]) -> None:
         """Restore all accounts from a snapshot."""
@@ -75,7 +75,7 @@ class Accounts(InProcess):
             line.apply(catalog)
 
 
-class World:
+class PropertyEnvironment:
     """An in-memory API server, emulated accounts and a reconciler.
 
     Attributes:
@@ -83,44 +83,44 @@ class World:
     """
 
     def __init__(self) -> None:
-        self.accounts = Accounts()
+        self.accounts = RestorableAccounts()
         self.written: list[str] = []
-        self._kube = kube = Api(Fuse(0, done=False))
+        self._kube = kube = CrashingKube(CrashPoint(0, done=False))
         self._configure({})
         for path in _PATHS.values():
             kube.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
         self._save()
         self.reset()
 
-    def _configure(self, fields: Tree) -> None:
+    def _configure(self, fields: SpecTree) -> None:
         spec = {"account": "O-A", "authenticationType": "KeyPair", "role": "R", **fields}
         self._kube.put(PROVIDER_CONFIG.path, "default", NAMESPACE, spec=spec, status={"account": ACCOUNT.model_dump()})
 
-    async def furnish(self) -> None:
+    async def create_prerequisites(self) -> None:
         """Create the prerequisite objects and save the state that `reset` restores."""
-        for kind in surroundings.referred_kinds():
-            for name in surroundings.declared(kind):
-                await self._provide(Key(kind, NAMESPACE, name))
+        for kind in surroundings.referenced_kinds():
+            for name in surroundings.declared_resources(kind):
+                await self._ensure(Key(kind, NAMESPACE, name))
         for statement in surroundings.STATEMENTS:
             self.accounts.run(statement)
         self._save()
 
-    async def _provide(self, key: Key) -> None:
+    async def _ensure(self, key: Key) -> None:
         if self.get(key):
             return
-        tree = surroundings.declared(key.kind)[key.name]
+        tree = surroundings.declared_resources(key.kind)[key.name]
         for each in find_references(KINDS[key.kind].spec.model_validate(tree), NAMESPACE):
-            await self._provide(Key(each.kind, NAMESPACE, each.name))
-        trouble = await self.apply(key, tree)
-        assert not trouble, f"{key}: {trouble}"
+            await self._ensure(Key(each.kind, NAMESPACE, each.name))
+        problem = await self.apply(key, tree)
+        assert not problem, f"{key}: {problem}"
 
     def _save(self) -> None:
-        self._saved = dict(self._kube.objects), self.accounts.saved()
-        self._copies = {name: Copies(self._kube, kind.resource.path) for name, kind in KINDS.items()}
-        for each in self._copies.values():
+        self._saved = dict(self._kube.objects), self.accounts.snapshot()
+        self._caches = {name: FrozenReflector(self._kube, kind.resource.path) for name, kind in KINDS.items()}
+        for each in self._caches.values():
             each.synced.set()
 
-    def reset(self, provider: Tree | None = None) -> None:
+    def reset(self, provider: SpecTree | None = None) -> None:
         """Restore the saved state and start a new reconciler. `provider` has additional ProviderConfig fields."""
         objects, accounts = self._saved
         self._kube.objects, self._kube.writes, self.written = dict(objects), [], []
@@ -130,22 +130,24 @@ class World:
         # Each clock read advances one second, so the rate limiter never waits.
         clock = itertools.count(0.0).__next__
         secrets = {name: (name, data) for name, data in surroundings.SECRETS.items()}
-        found = services(self._kube, Client(self.accounts, self._execute, clock), clock, [], secrets=secrets)
-        self._services = replace(found, reflectors={**found.reflectors, **self._copies})
-        self._reconciler = ManagedReconciler(self._services)
-        self._statements = SQLStatementReconciler(replace(self._services, sql_policy=ScriptPolicy(enabled=True)))
+        deps = build_dependencies(
+            self._kube, InterceptedClient(self.accounts, self._execute, clock), clock, [], secrets=secrets
+        )
+        self._deps = replace(deps, reflectors={**deps.reflectors, **self._caches})
+        self._reconciler = ManagedReconciler(self._deps)
+        self._statements = SQLStatementReconciler(replace(self._deps, sql_policy=ScriptPolicy(enabled=True)))
 
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
+    async def _execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
         if not statement.text.startswith(_READS):
             self.written.append(statement.text)
-        return await wire.execute(statement, query_tag)
+        return await connection.execute(statement, query_tag)
 
     def get(self, key: Key) -> Object | None:
         """Return the stored resource, or None."""
         body = self._kube.objects.get((_PATHS[key.kind].plural, key.namespace, key.name))
         return Object(body) if body else None
 
-    async def apply(self, key: Key, tree: Tree, **metadata: Any) -> str:
+    async def apply(self, key: Key, tree: SpecTree, **metadata: Any) -> str:
         """Store a resource and reconcile it once.
 
         Returns:
@@ -158,27 +160,27 @@ class World:
         with suppress(RetryableError):
             await (self._reconciler(key) if key.kind in KINDS else self._statements(key, 0.0))
         for claim in self._claims():
-            self._services.claim_index.on_change(None, claim)
-        found = self.get(key)
-        return _trouble({each["type"]: each for each in found.status["conditions"]}) if found else ""
+            self._deps.claim_index.on_change(None, claim)
+        stored = self.get(key)
+        return _first_problem({each["type"]: each for each in stored.status["conditions"]}) if stored else ""
 
     def _claims(self) -> list[Object]:
         new = sorted(self._kube.objects.keys() - self._saved[0].keys())
-        return [Object(self._kube.objects[place]) for place in new if place[0] == CLAIM.path.plural]
+        return [Object(self._kube.objects[key]) for key in new if key[0] == CLAIM.path.plural]
 
     def claimed(self, kind: Kind) -> list[Target]:
         """Return the targets of the existing claims that were created since the last `reset`."""
         return [kind.target_for(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
 
-    async def look(self, kind: Kind, target: Target) -> Observation | None:
+    async def observe(self, kind: Kind, target: Target) -> Observation | None:
         """Observe an object or binding, including all detail queries."""
         tag = QueryTag(kind=kind.name, namespace="", name="", uid="")
-        return await self._services.snowflake.observe(SETTINGS, kind, target, "deep", tag, details=kind.details)
+        return await self._deps.snowflake.observe(SETTINGS, kind, target, "deep", tag, details=kind.details)
 
 
-def _trouble(conditions: Mapping[str, Mapping[str, str]]) -> str:
+def _first_problem(conditions: Mapping[str, Mapping[str, str]]) -> str:
     for name, bad in (("Synced", "False"), ("Ready", "False"), ("DriftDetected", "True")):
-        if (found := conditions.get(name)) and found["status"] == bad:
-            return f"{found['reason']}: {found['message']}"
+        if (condition := conditions.get(name)) and condition["status"] == bad:
+            return f"{condition['reason']}: {condition['message']}"
     assert conditions["Ready"]["status"] == "True", conditions
     return ""

@@ -16,15 +16,17 @@ from freehold_devstack.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
 from freehold_devstack.progress import console
 from tests.harness.ending import end_on_sigterm
-from tests.soak.installation import Size, installed
-from tests.soak.population import PROJECT
-from tests.soak.report import Report
-from tests.soak.soak import Soak
+from tests.soak.installation import SoakSize, installed
+from tests.soak.population import PROJECT_SIZE
+from tests.soak.report import SoakReport
+from tests.soak.soak import SoakRunner
 
 
 def main(
     minutes: Annotated[float, typer.Option(min=1, help="From the first resource to the last disturbance.")] = 30,
-    resources: Annotated[int, typer.Option(min=PROJECT, help=f"How many there are, in projects of {PROJECT}.")] = 5000,
+    resources: Annotated[
+        int, typer.Option(min=PROJECT_SIZE, help=f"How many there are, in projects of {PROJECT_SIZE}.")
+    ] = 5000,
     replicas: Annotated[int, typer.Option(min=2, help="Of the controller of each domain.")] = 3,
     nodes: Annotated[int, typer.Option(min=2, help="Of the cluster.")] = 3,
     deleted: Annotated[int | None, typer.Option(min=1, help="Resources to delete in the end; all by default.")] = None,
@@ -35,29 +37,29 @@ def main(
     # Hide admission warnings, which are irrelevant here.
     logging.getLogger("freehold").setLevel(logging.ERROR)
     deleted = min(deleted or resources, resources)
-    size = Size(resources - resources % PROJECT, replicas, nodes, minutes, deleted - deleted % PROJECT)
-    report = Report(size, seed)
-    built = [*images.project(REPOSITORY), *cnpg_images.ensure()]
-    addons.coredns()  # build before joining the cluster's network
-    with Cluster(nodes=nodes) as cluster, cluster.joined():
+    size = SoakSize(resources - resources % PROJECT_SIZE, replicas, nodes, minutes, deleted - deleted % PROJECT_SIZE)
+    report = SoakReport(size, seed)
+    built = [*images.project_images(REPOSITORY), *cnpg_images.ensure()]
+    addons.ensure_coredns()  # build before joining the cluster's network
+    with Cluster(nodes=nodes) as cluster, cluster.enter_network():
         cluster.add_images(built)
         try:
             asyncio.run(_soak(cluster, size, report))
         except KeyboardInterrupt:
-            report.blame(["the soak was interrupted"])
+            report.add_violations(["the soak was interrupted"])
         except Exception:  # keep the diagnostics of a long run after any error
-            report.blame([f"the soak could not go on: {traceback.format_exc()}"])
+            report.add_violations([f"the soak could not go on: {traceback.format_exc()}"])
         if report.violations:
-            report.keep(cluster)
+            report.save_diagnostics(cluster)
     console.print(report.table())
     typer.echo(json.dumps(report.summary()))
     sys.exit(bool(report.violations))
 
 
-async def _soak(cluster: Cluster, size: Size, report: Report) -> None:
-    report.say(f"installing by helm; the seed is {report.seed}", "bold")
+async def _soak(cluster: Cluster, size: SoakSize, report: SoakReport) -> None:
+    report.log(f"installing by helm; the seed is {report.seed}", "bold")
     async with installed(cluster, size) as installation:
-        await Soak(installation, report).run()
+        await SoakRunner(installation, report).run()
 
 
 if __name__ == "__main__":

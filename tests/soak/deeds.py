@@ -8,11 +8,11 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from random import Random
 
-from tests.soak.population import Place
+from tests.soak.population import SoakResource
 
 
 @dataclass(frozen=True)
-class Deed:
+class SoakAction:
     """An action by a Kubernetes user or an external Snowflake user.
 
     Attributes:
@@ -23,30 +23,30 @@ class Deed:
 
     name: str
     weight: int
-    fits: Callable[[Place], bool]
-    act: Callable[[Place], Awaitable[bool]]
+    applies_to: Callable[[SoakResource], bool]
+    act: Callable[[SoakResource], Awaitable[bool]]
 
 
-class Deeds:
+class ActionRunner:
     """Performs random actions.
 
     Attributes:
         counts: Number of performed actions, by name.
     """
 
-    def __init__(self, deeds: Sequence[Deed], places: Sequence[Place], random: Random) -> None:
+    def __init__(self, actions: Sequence[SoakAction], resources: Sequence[SoakResource], random: Random) -> None:
         self.counts: Counter[str] = Counter()
-        self._deeds = deeds
-        self._places = places
+        self._actions = actions
+        self._resources = resources
         self._random = random
 
-    async def next(self) -> None:
+    async def perform_one(self) -> None:
         """Perform one random action on a random eligible resource, if there is one."""
-        (deed,) = self._random.choices(self._deeds, [each.weight for each in self._deeds])
-        fitting = [each for each in self._places if deed.fits(each)]
-        if not fitting:
+        (action,) = self._random.choices(self._actions, [each.weight for each in self._actions])
+        eligible = [each for each in self._resources if action.applies_to(each)]
+        if not eligible:
             return
-        place = self._random.choice(fitting)
-        if await deed.act(place):
-            place.touched = asyncio.get_running_loop().time()
-            self.counts[deed.name] += 1
+        resource = self._random.choice(eligible)
+        if await action.act(resource):
+            resource.last_action_at = asyncio.get_running_loop().time()
+            self.counts[action.name] += 1

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from random import Random
 from typing import Any
 
-from tests.harness.endpoint import Endpoint
+from tests.harness.endpoint import EmulatorProcess
 
 ACCOUNT = "DEVSTACK"
 
@@ -36,38 +36,38 @@ FAULTS: Mapping[str, tuple[tuple[str, ...], str, Mapping[str, Any]]] = {
 """Statement patterns, action and options of each fault, by name."""
 
 
-class Faults:
+class SoakFaults:
     """Injects the faults of a soak test.
 
     Attributes:
         counts: Number of injected faults, by name.
     """
 
-    def __init__(self, endpoint: Endpoint, random: Random) -> None:
+    def __init__(self, emulator: EmulatorProcess, random: Random) -> None:
         self.counts: Counter[str] = Counter()
-        self._endpoint = endpoint
+        self._emulator = emulator
         self._random = random
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
 
-    async def strike(self) -> None:
+    async def inject(self) -> None:
         """Inject a random fault into the next statements or logins, replacing any fault that has not triggered yet."""
         name = self._random.choice(list(FAULTS))
-        patterns, action, facts = FAULTS[name]
+        patterns, action, options = FAULTS[name]
         times = self._random.randint(1, 2)
         pattern = self._random.choice(patterns)
         # Logins are rare. Their faults would accumulate and then all hit the next client that reconnects.
-        async with self._turn:
-            await asyncio.to_thread(self._endpoint.clear_faults)
-            await asyncio.to_thread(lambda: self._endpoint.fault(pattern, action, times=times, **facts))
+        async with self._lock:
+            await asyncio.to_thread(self._emulator.clear_faults)
+            await asyncio.to_thread(lambda: self._emulator.fault(pattern, action, times=times, **options))
         self.counts[name] += 1
 
     async def outage(self) -> None:
         """Freeze the account for long enough that all controllers notice."""
-        async with self._turn:  # clearing faults would end the outage
-            await asyncio.to_thread(self._endpoint.control.freeze, ACCOUNT)
+        async with self._lock:  # clearing faults would end the outage
+            await asyncio.to_thread(self._emulator.control.freeze, ACCOUNT)
             await asyncio.sleep(_OUTAGE_SECONDS)
-            await asyncio.to_thread(self._endpoint.control.thaw, ACCOUNT)
+            await asyncio.to_thread(self._emulator.control.thaw, ACCOUNT)
 
-    async def end(self) -> None:
+    async def clear(self) -> None:
         """Clear all faults."""
-        await asyncio.to_thread(self._endpoint.clear_faults)
+        await asyncio.to_thread(self._emulator.clear_faults)

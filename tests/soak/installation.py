@@ -17,13 +17,13 @@ from freehold_devstack.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
 from freehold_devstack.snowflake.journal import JournalEntry
 from tests.harness.chart import NAMESPACE
-from tests.harness.endpoint import Endpoint
-from tests.harness.leases import recorded
-from tests.harness.placement import Sighted
+from tests.harness.endpoint import EmulatorProcess
+from tests.harness.leases import record_leases
+from tests.harness.placement import LeaseVersion
 from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import Tenant
 from tests.soak.population import NAMESPACES
-from tests.soak.processes import Processes
+from tests.soak.processes import ContainerMonitor
 from tests.soak.servers import OPERATOR, PODS, install_cloudnativepg
 
 DOMAINS = ("account", "schema", "postgres")
@@ -32,10 +32,10 @@ COMPONENTS = ("webhook", *DOMAINS)
 CERTIFICATE = "freehold-webhook"
 """Name of the webhook's Certificate and of its Secret."""
 
-SECONDS = 600
+POD_TIMEOUT_SECONDS = 600
 """Timeout when waiting for pods."""
 
-TIMEOUT = f"--timeout={SECONDS}s"
+TIMEOUT_FLAG = f"--timeout={POD_TIMEOUT_SECONDS}s"
 
 _USERS = ("ANNA", "CARL")
 """Users that the teams' ProviderConfigs alternate between. Both have the same role."""
@@ -43,12 +43,12 @@ _USERS = ("ANNA", "CARL")
 _STATEMENT_SECONDS = 10
 """Statement timeout, short enough that hanging statements do not stall the test."""
 
-_RESYNCS_A_SECOND = 35
+_RESYNCS_PER_SECOND = 35
 _ADMISSION_PORT = 9443
 
 
 @dataclass(frozen=True)
-class Size:
+class SoakSize:
     """Size of a soak test.
 
     Attributes:
@@ -67,11 +67,11 @@ class Size:
     @property
     def resync(self) -> int:
         """Resync interval in seconds: the shortest that leaves two cores enough time for other work."""
-        return max(30, self.resources // _RESYNCS_A_SECOND)
+        return max(30, self.resources // _RESYNCS_PER_SECOND)
 
 
 @dataclass(frozen=True)
-class Installation:
+class SoakInstallation:
     """The running installation.
 
     Attributes:
@@ -80,59 +80,59 @@ class Installation:
         leases: History of the Leases.
     """
 
-    size: Size
+    size: SoakSize
     cluster: Cluster
-    endpoint: Endpoint
+    emulator: EmulatorProcess
     kube: KubeClient
-    processes: Processes
-    leases: list[Sighted]
+    processes: ContainerMonitor
+    leases: list[LeaseVersion]
 
     async def kubectl(self, *arguments: str) -> None:
         """Run kubectl in the release's namespace."""
         await asyncio.to_thread(self.cluster.kubectl, f"--namespace={NAMESPACE}", *arguments)
 
-    async def sent(self) -> list[JournalEntry]:
+    async def journal_entries(self) -> list[JournalEntry]:
         """Return the journal entries of the controllers' users."""
-        return [each for each in await asyncio.to_thread(self.endpoint.since) if each.user in _USERS]
+        return [each for each in await asyncio.to_thread(self.emulator.since) if each.user in _USERS]
 
     async def stale_certificates(self) -> list[str]:
         """Return a problem for each webhook pod that does not serve the latest certificate."""
         secret = await self.kube.get(SECRETS, CERTIFICATE, NAMESPACE)
         latest = base64.b64decode(secret.raw["data"]["tls.crt"]).decode()
-        found = []
-        for life in self.processes.serving("webhook"):
-            address = life.pod.status["podIP"], _ADMISSION_PORT
+        problems = []
+        for container in self.processes.serving("webhook"):
+            address = container.pod.status["podIP"], _ADMISSION_PORT
             try:
                 if await asyncio.to_thread(ssl.get_server_certificate, address, timeout=10) not in latest:
-                    found.append(f"{life.pod.name} serves a certificate that was renewed since")
+                    problems.append(f"{container.pod.name} serves a certificate that was renewed since")
             except OSError as error:
-                found.append(f"{life.pod.name} serves no certificate: {error}")
-        return found
+                problems.append(f"{container.pod.name} serves no certificate: {error}")
+        return problems
 
     async def stop(self) -> None:
         """Delete all Freehold pods and wait for them to exit."""
-        await self.kubectl("delete", "deployments", "--all", "--cascade=foreground", TIMEOUT)
-        await self.kubectl("delete", "pods", "--all", TIMEOUT)
+        await self.kubectl("delete", "deployments", "--all", "--cascade=foreground", TIMEOUT_FLAG)
+        await self.kubectl("delete", "pods", "--all", TIMEOUT_FLAG)
 
 
 @asynccontextmanager
-async def installed(cluster: Cluster, size: Size) -> AsyncIterator[Installation]:
+async def installed(cluster: Cluster, size: SoakSize) -> AsyncIterator[SoakInstallation]:
     """Install Freehold. The cluster must have the images, and the caller must have joined its network."""
     async with AsyncExitStack() as stack:
         folder = cluster.state.directory / "logs/snowflake"
         folder.mkdir()
-        endpoint = Endpoint(folder, SEED, cluster.host_address)
-        stack.callback(endpoint.stop)
+        emulator = EmulatorProcess(folder, SEED, cluster.host_address)
+        stack.callback(emulator.stop)
         kube = await stack.enter_async_context(KubeClient.from_kubeconfig(cluster.kubeconfig))
-        processes = Processes(cluster.state.directory)
-        pods = Reflector(kube, PODS, namespace=NAMESPACE, on_change=processes.see)
+        processes = ContainerMonitor(cluster.state.directory)
+        pods = Reflector(kube, PODS, namespace=NAMESPACE, on_change=processes.on_pod_change)
         stack.callback(asyncio.create_task(pods.run()).cancel)
-        leases = await stack.enter_async_context(recorded(kube, NAMESPACE))
-        await asyncio.to_thread(_install, cluster, endpoint, size)
-        yield Installation(size, cluster, endpoint, kube, processes, leases)
+        leases = await stack.enter_async_context(record_leases(kube, NAMESPACE))
+        await asyncio.to_thread(_install, cluster, emulator, size)
+        yield SoakInstallation(size, cluster, emulator, kube, processes, leases)
 
 
-def _install(cluster: Cluster, endpoint: Endpoint, size: Size) -> None:
+def _install(cluster: Cluster, emulator: EmulatorProcess, size: SoakSize) -> None:
     for index in range(1, size.nodes + 1):
         cluster.kubectl("label", f"node/node{index}", f"topology.kubernetes.io/zone=zone{index}")
     install_cloudnativepg(cluster)
@@ -140,7 +140,7 @@ def _install(cluster: Cluster, endpoint: Endpoint, size: Size) -> None:
     snowflake = {"replicas": size.replicas, "extraArgs": [resync, f"--statement-timeout={_STATEMENT_SECONDS}"]}
     values = {
         "image": {"registry": "registry.example"},
-        "allowedHosts": [endpoint.host],
+        "allowedHosts": [emulator.host],
         "account": snowflake,
         "schema": snowflake,
         "postgres": {"enabled": True, "replicas": size.replicas, "extraArgs": [resync]},
@@ -148,9 +148,9 @@ def _install(cluster: Cluster, endpoint: Endpoint, size: Size) -> None:
     file = cluster.state.directory / "logs/values.json"
     file.write_text(json.dumps(values))
     release = ("freehold", str(REPOSITORY / "charts/freehold"), f"--namespace={NAMESPACE}", "--create-namespace")
-    cluster.helm("install", *release, f"--values={file}", "--wait", TIMEOUT)
+    cluster.helm("install", *release, f"--values={file}", "--wait", TIMEOUT_FLAG)
     for number, namespace in enumerate(NAMESPACES):
         cluster.kubectl("create", "namespace", namespace)
-        Tenant(cluster, endpoint, namespace).provide(_USERS[number % len(_USERS)], PASSWORD)
-    cluster.kubectl("rollout", "status", *OPERATOR, TIMEOUT)
-    cluster.kubectl("wait", "providerconfigs", "--all", "--all-namespaces", "--for=condition=Ready", TIMEOUT)
+        Tenant(cluster, emulator, namespace).setup_provider(_USERS[number % len(_USERS)], PASSWORD)
+    cluster.kubectl("rollout", "status", *OPERATOR, TIMEOUT_FLAG)
+    cluster.kubectl("wait", "providerconfigs", "--all", "--all-namespaces", "--for=condition=Ready", TIMEOUT_FLAG)

@@ -12,17 +12,17 @@ from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable
 from freehold.kube.objects import Object
-from tests.soak.deeds import Deed
-from tests.soak.population import NAMESPACES, Place
+from tests.soak.deeds import SoakAction
+from tests.soak.population import NAMESPACES, SoakResource
 
-_MANAGER = "people"
-_TRY_AGAIN_SECONDS = 0.5
-_AT_ONCE = 8
+_FIELD_MANAGER = "people"
+_RETRY_SECONDS = 0.5
+_CONCURRENCY = 8
 
 T = TypeVar("T")
 
 
-class People:
+class SoakUsers:
     """The users who write resources.
 
     Attributes:
@@ -30,130 +30,150 @@ class People:
         admitted_conflicts: Number of conflicting resources that were admitted, which happens while no webhook responds.
     """
 
-    def __init__(self, kube: KubeClient, places: Sequence[Place], random: Random) -> None:
-        self.wronged: list[str] = []
-        self.doubted = 0
+    def __init__(self, kube: KubeClient, resources: Sequence[SoakResource], random: Random) -> None:
+        self.false_denials: list[str] = []
+        self.admitted_conflicts = 0
         self._kube = kube
-        self._places = places
+        self._resources = resources
         self._random = random
 
     @property
-    def deeds(self) -> tuple[Deed, ...]:
+    def actions(self) -> tuple[SoakAction, ...]:
         return (
-            Deed("edit", 40, lambda it: it.sound, self.edit),
-            Deed("remove", 16, lambda it: it.leaf and it.spec is not None, self.remove),
-            Deed("add", 20, lambda it: it.spec is None and it.roomy, self.add),
-            Deed("raze", 1, self._may_go_with_all_in_it, self.raze),
-            Deed("hand over", 4, lambda it: it.leaf and it.sound, self.hand_over),
-            Deed("steal", 4, lambda it: it.sound, self.steal),
+            SoakAction("edit", 40, lambda resource: resource.is_managed, self.edit),
+            SoakAction("remove", 16, lambda resource: resource.is_leaf and resource.spec is not None, self.remove),
+            SoakAction("add", 20, lambda resource: resource.spec is None and resource.containers_declared, self.add),
+            SoakAction("raze", 1, self._can_remove_recursively, self.remove_recursively),
+            SoakAction("hand over", 4, lambda resource: resource.is_leaf and resource.is_managed, self.transfer),
+            SoakAction("steal", 4, lambda resource: resource.is_managed, self.declare_conflict),
         )
 
-    async def begin(self, show: Callable[[str], None]) -> None:
+    async def create_all(self, show: Callable[[str], None]) -> None:
         """Create all resources and report progress to `show`."""
-        await _side_by_side(self.add, self._places, lambda part: show(f"{part} resources applied"))
+        await _run_concurrently(self.add, self._resources, lambda part: show(f"{part} resources applied"))
 
-    async def leave(self, places: Sequence[Place], show: Callable[[str], None]) -> None:
+    async def delete_all(self, resources: Sequence[SoakResource], show: Callable[[str], None]) -> None:
         """Delete those of the given resources that exist, and report progress to `show`."""
-        declared = [each for each in places if each.spec is not None]
-        await _side_by_side(self.remove, declared, lambda part: show(f"{part} resources deleted"))
+        declared = [each for each in resources if each.spec is not None]
+        await _run_concurrently(self.remove, declared, lambda part: show(f"{part} resources deleted"))
 
-    async def add(self, place: Place) -> bool:
-        if await self.get(place) is not None:
+    async def add(self, resource: SoakResource) -> bool:
+        if await self.get(resource) is not None:
             return False
-        place.made += 1
-        return await self.edit(place)
+        resource.created += 1
+        return await self.edit(resource)
 
-    async def edit(self, place: Place) -> bool:
-        return await self.apply(place, **place.draw(self._random))
+    async def edit(self, resource: SoakResource) -> bool:
+        return await self.apply(resource, **resource.random_spec(self._random))
 
-    async def apply(self, place: Place, **spec: Any) -> bool:
+    async def apply(self, resource: SoakResource, **spec: Any) -> bool:
         """Apply the resource with this spec."""
-        place.spec = spec
-        return await self._allowed("apply", place, lambda: self._apply(place, place.namespace, place.name))
+        resource.spec = spec
+        return await self._expect_allowed(
+            "apply", resource, lambda: self._apply(resource, resource.namespace, resource.name)
+        )
 
-    async def remove(self, place: Place) -> bool:
-        place.spec, place.vanished = None, False
-        place.removed += 1
-        await self._delete(place, place.namespace, place.name)
+    async def remove(self, resource: SoakResource) -> bool:
+        resource.spec, resource.missing = None, False
+        resource.removed += 1
+        await self._delete(resource, resource.namespace, resource.name)
         return True
 
-    async def raze(self, place: Place) -> bool:
+    async def remove_recursively(self, resource: SoakResource) -> bool:
         """Delete the resource and all resources inside it."""
-        for each in (place, *place.inside):
+        for each in (resource, *resource.contents):
             if each.spec is not None:
                 await self.remove(each)
-                each.touched = asyncio.get_running_loop().time()
+                each.last_action_at = asyncio.get_running_loop().time()
         return True
 
-    async def hand_over(self, place: Place) -> bool:
+    async def transfer(self, resource: SoakResource) -> bool:
         """Transfer the object to a resource with a new name."""
         # A resource that is still waiting for a transfer cannot transfer the object.
-        if not await self.is_ready(place):
+        if not await self.is_ready(resource):
             return False
-        heir = f"{place.name.partition('--')[0]}--{self._random.randrange(10**6)}"
-        annotation = {"metadata": {"annotations": {"freehold.dev/hand-over-to": f"{place.namespace}/{heir}"}}}
-        former, path = place.name, place.kind.resource.path
-        await insist(lambda: self._kube.patch(path, former, place.namespace, annotation))
-        if await self._allowed("hand over", place, lambda: self._apply(place, place.namespace, heir)):
-            place.name = heir
-            await self._delete(place, place.namespace, former)
+        new_name = f"{resource.name.partition('--')[0]}--{self._random.randrange(10**6)}"
+        annotation = {"metadata": {"annotations": {"freehold.dev/hand-over-to": f"{resource.namespace}/{new_name}"}}}
+        old_name, path = resource.name, resource.kind.resource.path
+        await with_retries(lambda: self._kube.patch(path, old_name, resource.namespace, annotation))
+        if await self._expect_allowed(
+            "hand over", resource, lambda: self._apply(resource, resource.namespace, new_name)
+        ):
+            resource.name = new_name
+            await self._delete(resource, resource.namespace, old_name)
         return True
 
-    async def steal(self, place: Place) -> bool:
+    async def declare_conflict(self, resource: SoakResource) -> bool:
         """Declare the same object in another namespace, which admission should deny."""
-        if not await self.is_ready(place):
+        if not await self.is_ready(resource):
             return False
-        namespace = self._random.choice([each for each in NAMESPACES if each != place.namespace])
-        thief = f"thief-{self._random.randrange(10**6)}"
+        namespace = self._random.choice([each for each in NAMESPACES if each != resource.namespace])
+        conflicting_name = f"thief-{self._random.randrange(10**6)}"
         try:
-            await insist(lambda: self._apply(place, namespace, thief, **place.parents_from_elsewhere))
+            await with_retries(
+                lambda: self._apply(resource, namespace, conflicting_name, **resource.cross_namespace_parents)
+            )
         except ApiError:
             return True
-        self.doubted += 1
-        await self._delete(place, namespace, thief)
+        self.admitted_conflicts += 1
+        await self._delete(resource, namespace, conflicting_name)
         return True
 
-    async def ask_again(self, place: Place) -> None:
+    async def request_reconcile(self, resource: SoakResource) -> None:
         """Request a reconcile of a resource that is waiting for manual action."""
         body = {"metadata": {"annotations": {"freehold.dev/reconcile-now": str(self._random.randrange(10**6))}}}
         with suppress(NotFound):
-            await insist(lambda: self._kube.patch(place.kind.resource.path, place.name, place.namespace, body))
+            await with_retries(
+                lambda: self._kube.patch(resource.kind.resource.path, resource.name, resource.namespace, body)
+            )
 
-    async def get(self, place: Place) -> Object | None:
+    async def get(self, resource: SoakResource) -> Object | None:
         try:
-            return await insist(lambda: self._kube.get(place.kind.resource.path, place.name, place.namespace))
+            return await with_retries(
+                lambda: self._kube.get(resource.kind.resource.path, resource.name, resource.namespace)
+            )
         except NotFound:
             return None
 
-    async def is_ready(self, place: Place) -> bool:
-        found = await self.get(place)
-        return found is not None and told(found)[0] == "Available"
+    async def is_ready(self, resource: SoakResource) -> bool:
+        obj = await self.get(resource)
+        return obj is not None and ready_condition(obj)[0] == "Available"
 
     @staticmethod
-    def _may_go_with_all_in_it(place: Place) -> bool:
-        return place.kind.name == "Schema" and place.sound and all(each.theirs is None for each in place.inside)
+    def _can_remove_recursively(resource: SoakResource) -> bool:
+        return (
+            resource.kind.name == "Schema"
+            and resource.is_managed
+            and all(each.foreign_row is None for each in resource.contents)
+        )
 
-    async def _allowed(self, deed: str, place: Place, ask: Callable[[], Awaitable[object]]) -> bool:
+    async def _expect_allowed(
+        self, action: str, resource: SoakResource, request: Callable[[], Awaitable[object]]
+    ) -> bool:
         try:
-            await insist(ask)
-        except ApiError as refusal:
-            self.wronged.append(f"{deed} {place} was refused: {refusal}")
+            await with_retries(request)
+        except ApiError as error:
+            self.false_denials.append(f"{action} {resource} was refused: {error}")
             return False
         return True
 
-    async def _apply(self, place: Place, namespace: str, name: str, **other: Any) -> None:
-        path = place.kind.resource.path
+    async def _apply(self, resource: SoakResource, namespace: str, name: str, **overrides: Any) -> None:
+        path = resource.kind.resource.path
         head = {"apiVersion": path.api_version, "kind": path.kind, "metadata": {"name": name, "namespace": namespace}}
         await self._kube.apply(
-            path, name, namespace, {**head, "spec": {**(place.spec or {}), **other}}, field_manager=_MANAGER
+            path,
+            name,
+            namespace,
+            {**head, "spec": {**(resource.spec or {}), **overrides}},
+            field_manager=_FIELD_MANAGER,
         )
 
-    async def _delete(self, place: Place, namespace: str, name: str) -> None:
+    async def _delete(self, resource: SoakResource, namespace: str, name: str) -> None:
         with suppress(NotFound):
-            await insist(lambda: self._kube.delete(place.kind.resource.path, name, namespace))
+            await with_retries(lambda: self._kube.delete(resource.kind.resource.path, name, namespace))
 
 
-def told(resource: Object) -> tuple[str, str]:
+def ready_condition(resource: Object) -> tuple[str, str]:
     """Return the reason and message of Ready for the current generation, or empty strings."""
     for each in get_conditions(resource):
         if each.type == "Ready" and each.observed_generation == resource.generation:
@@ -161,23 +181,23 @@ def told(resource: Object) -> tuple[str, str]:
     return "", ""
 
 
-async def _side_by_side(
-    act: Callable[[Place], Awaitable[bool]], places: Sequence[Place], show: Callable[[str], None]
+async def _run_concurrently(
+    act: Callable[[SoakResource], Awaitable[bool]], resources: Sequence[SoakResource], show: Callable[[str], None]
 ) -> None:
-    left = enumerate(places, 1)
+    pending = enumerate(resources, 1)
 
-    async def person() -> None:
-        for number, place in left:
-            await act(place)
-            show(f"{number} of {len(places)}")
+    async def worker() -> None:
+        for number, resource in pending:
+            await act(resource)
+            show(f"{number} of {len(resources)}")
 
-    await asyncio.gather(*(person() for _ in range(_AT_ONCE)))
+    await asyncio.gather(*(worker() for _ in range(_CONCURRENCY)))
 
 
-async def insist(ask: Callable[[], Awaitable[T]]) -> T:
+async def with_retries(request: Callable[[], Awaitable[T]]) -> T:
     """Repeat a request while the API server is unavailable or rate limiting."""
     while True:
         try:
-            return await ask()
+            return await request()
         except (TooManyRequests, Unavailable):
-            await asyncio.sleep(_TRY_AGAIN_SECONDS)
+            await asyncio.sleep(_RETRY_SECONDS)

@@ -21,10 +21,10 @@ NAMESPACES = tuple(f"team-{number}" for number in range(5))
 _SCHEMAS, _TABLES, _WAREHOUSES, _ROLES = 2, 4, 9, 5
 """Counts per project. The number of tables is per schema."""
 
-PROJECT = 1 + _SCHEMAS * (1 + _TABLES) + _WAREHOUSES + _ROLES
+PROJECT_SIZE = 1 + _SCHEMAS * (1 + _TABLES) + _WAREHOUSES + _ROLES
 """Resources per project."""
 
-_MOST_COLUMNS = 6
+_MAX_COLUMNS = 6
 
 _VALUES: Mapping[str, Mapping[str, tuple[Any, ...]]] = {
     "Database": {"dataRetentionTimeInDays": (0, 1)},
@@ -47,7 +47,7 @@ _COLUMNS = {
 
 
 @dataclass(eq=False)
-class Place:
+class SoakResource:
     """A resource that may be declared, and the expected state of its object.
 
     Attributes:
@@ -70,15 +70,15 @@ class Place:
     name: str
     parts: Parts
     parents: Mapping[str, Any] = field(default_factory=dict)
-    within: tuple[Place, ...] = ()
-    inside: list[Place] = field(default_factory=list, repr=False)
+    containers: tuple[SoakResource, ...] = ()
+    contents: list[SoakResource] = field(default_factory=list, repr=False)
     spec: dict[str, Any] | None = None
-    made: int = 0
+    created: int = 0
     removed: int = 0
-    lost: int = 0
-    vanished: bool = False
-    theirs: Row | None = None
-    touched: float = 0.0
+    external_drops: int = 0
+    missing: bool = False
+    foreign_row: Row | None = None
+    last_action_at: float = 0.0
 
     def __str__(self) -> str:
         return str(self.key)
@@ -88,79 +88,79 @@ class Place:
         return Key(self.kind.name, self.namespace, self.name)
 
     @property
-    def leaf(self) -> bool:
+    def is_leaf(self) -> bool:
         """True if the kind cannot contain other objects."""
         return self.kind.name not in ("Database", "Schema")
 
     @property
-    def object(self) -> str:
+    def sql_object(self) -> str:
         """Type and name of the object in SQL."""
         return f"{self.kind.object_type} {self.kind.target(self.parts).name.text}"
 
     @property
-    def parents_from_elsewhere(self) -> Mapping[str, Any]:
+    def cross_namespace_parents(self) -> Mapping[str, Any]:
         """The parent references as written in another namespace."""
         return {name: {**ref, "namespace": self.namespace} for name, ref in self.parents.items()}
 
     @property
-    def roomy(self) -> bool:
+    def containers_declared(self) -> bool:
         """True if all containers are declared."""
-        return all(each.spec is not None for each in self.within)
+        return all(each.spec is not None for each in self.containers)
 
     @property
-    def sound(self) -> bool:
+    def is_managed(self) -> bool:
         """True if the resource is declared and its object is neither missing nor foreign."""
-        return self.spec is not None and self.theirs is None and not self.vanished
+        return self.spec is not None and self.foreign_row is None and not self.missing
 
-    def draw(self, random: Random) -> dict[str, Any]:
+    def random_spec(self, random: Random) -> dict[str, Any]:
         """Return a new random spec."""
-        drawn: dict[str, Any] = {"name": self.parts[-1], **self.parents, "comment": f"note {random.randrange(10**6)}"}
-        drawn |= {name: random.choice(values) for name, values in _VALUES.get(self.kind.name, {}).items()}
+        spec: dict[str, Any] = {"name": self.parts[-1], **self.parents, "comment": f"note {random.randrange(10**6)}"}
+        spec |= {name: random.choice(values) for name, values in _VALUES.get(self.kind.name, {}).items()}
         if self.kind.name == "Table":
-            had = len((self.spec or {}).get("columns", ())) or 1
-            count = min(had + random.randrange(2), _MOST_COLUMNS)
-            drawn["columns"] = [{"name": f"C{number}", "type": "NUMBER(38,0)"} for number in range(count)]
-        return drawn
+            previous = len((self.spec or {}).get("columns", ())) or 1
+            count = min(previous + random.randrange(2), _MAX_COLUMNS)
+            spec["columns"] = [{"name": f"C{number}", "type": "NUMBER(38,0)"} for number in range(count)]
+        return spec
 
-    def differing(self, row: Row) -> list[str]:
+    def differences(self, row: Row) -> list[str]:
         """Return a message for each spec field that differs from the SHOW row."""
         declared = self.spec or {}
         return [
             f"{self}: {name} is {row[column]}, not {declared[name]}"
             for name, column in _COLUMNS.items()
-            if name in declared and _plain(row[column]) != _plain(declared[name])
+            if name in declared and _normalize(row[column]) != _normalize(declared[name])
         ]
 
 
-def _plain(value: object) -> str:
+def _normalize(value: object) -> str:
     return str(value).upper().replace("-", "")
 
 
-def population(count: int) -> list[Place]:
+def build_population(count: int) -> list[SoakResource]:
     """Return `count` resources, rounded down to whole projects. Containers precede their contents."""
-    return [place for number in range(count // PROJECT) for place in _project(number)]
+    return [resource for number in range(count // PROJECT_SIZE) for resource in _project(number)]
 
 
-def _project(number: int) -> Iterator[Place]:
+def _project(number: int) -> Iterator[SoakResource]:
     namespace = NAMESPACES[number % len(NAMESPACES)]
 
-    def place(kind: str, *parts: str, within: tuple[Place, ...] = ()) -> Place:
-        refs = {f"{each.kind.name.lower()}Ref": {"name": each.name} for each in within}
+    def build(kind: str, *parts: str, containers: tuple[SoakResource, ...] = ()) -> SoakResource:
+        refs = {f"{each.kind.name.lower()}Ref": {"name": each.name} for each in containers}
         name = "-".join(parts).lower().replace("_", "-")
-        made = Place(KINDS[kind], namespace, name, parts, refs, within)
-        for each in within:
-            each.inside.append(made)
-        return made
+        resource = SoakResource(KINDS[kind], namespace, name, parts, refs, containers)
+        for each in containers:
+            each.contents.append(resource)
+        return resource
 
-    common = f"{PREFIX}_{number}"
-    database = place("Database", common)
+    base_name = f"{PREFIX}_{number}"
+    database = build("Database", base_name)
     yield database
     for index in range(_SCHEMAS):
-        schema = place("Schema", common, f"{PREFIX}_S{index}", within=(database,))
+        schema = build("Schema", base_name, f"{PREFIX}_S{index}", containers=(database,))
         yield schema
         for each in range(_TABLES):
-            yield place("Table", *schema.parts, f"{PREFIX}_T{each}", within=(database, schema))
+            yield build("Table", *schema.parts, f"{PREFIX}_T{each}", containers=(database, schema))
     for index in range(_WAREHOUSES):
-        yield place("Warehouse", f"{common}_W{index}")
+        yield build("Warehouse", f"{base_name}_W{index}")
     for index in range(_ROLES):
-        yield place("AccountRole", f"{common}_R{index}")
+        yield build("AccountRole", f"{base_name}_R{index}")

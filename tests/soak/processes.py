@@ -15,31 +15,31 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold_devstack.processes import ProcessId
 
-_SETTLING_SECONDS = 60.0
+_WARM_UP_SECONDS = 60.0
 """Time after readiness by which a process has allocated its baseline memory."""
 
-_JUDGED_SECONDS = 300.0
+_MIN_SAMPLING_SECONDS = 300.0
 """Minimum sampling period for a meaningful growth figure."""
 
-_SAMPLES = 5
+_FINAL_SAMPLES = 5
 """The final memory use is the median of this many samples."""
 
-_MOST_GROWTH = 0.1
+_MAX_GROWTH = 0.1
 
 _UNHANDLED = ("Traceback (most recent call last)", "was never retrieved", "was never awaited", "work goes on although")
 """Log fragments that indicate an unhandled exception or a reconcile that continued after cancellation."""
 
-_ASYNCIOS_OWN = "Exception ignored in: <function _SelectorTransport.__del__"
+_ASYNCIO_EXIT_NOISE = "Exception ignored in: <function _SelectorTransport.__del__"
 """Precedes a traceback that asyncio prints at exit if a probe connected just as the server closed."""
 
-_GAVE_UP = 70
+_LEASE_LOST_EXIT_CODE = 70
 """Exit code of a controller that cannot trust its Lease. The cause is in its log, which is checked separately."""
 
-_SIGNALLED = (128 + signal.SIGTERM, 128 + signal.SIGKILL)
+_SIGNAL_EXIT_CODES = (128 + signal.SIGTERM, 128 + signal.SIGKILL)
 
 
 @dataclass
-class Life:
+class ContainerRecord:
     """One container from start to exit.
 
     Attributes:
@@ -56,8 +56,8 @@ class Life:
     process: ProcessId | None = None
     ready: float | None = None
     killed: bool = False
-    end: Mapping[str, Any] | None = None
-    told_to_end: bool = False
+    terminated: Mapping[str, Any] | None = None
+    pod_deleting: bool = False
     samples: list[tuple[float, float]] = field(default_factory=list)
 
     @property
@@ -65,11 +65,11 @@ class Life:
         return self.pod.labels["app.kubernetes.io/component"]
 
     @property
-    def gave_up(self) -> bool:
-        return self.end is not None and self.end["exitCode"] == _GAVE_UP
+    def lost_lease(self) -> bool:
+        return self.terminated is not None and self.terminated["exitCode"] == _LEASE_LOST_EXIT_CODE
 
     @property
-    def weighed(self) -> float:
+    def sampled_seconds(self) -> float:
         """Seconds between the first and last sample."""
         return self.samples[-1][0] - self.samples[0][0] if self.samples else 0.0
 
@@ -79,10 +79,10 @@ class Life:
 
         The first half is the baseline because the process may take over other replicas' work for the first time then.
         """
-        if self.weighed < _JUDGED_SECONDS:
+        if self.sampled_seconds < _MIN_SAMPLING_SECONDS:
             return None
-        held = [mebibytes for _, mebibytes in self.samples]
-        return median(held[-_SAMPLES:]) / max(held[: len(held) // 2]) - 1
+        usage = [mebibytes for _, mebibytes in self.samples]
+        return median(usage[-_FINAL_SAMPLES:]) / max(usage[: len(usage) // 2]) - 1
 
     def kill(self) -> None:
         """Send SIGKILL. The kubelet restarts the container."""
@@ -90,21 +90,21 @@ class Life:
         self.killed = True
         self.process.signal(signal.SIGKILL)
 
-    def wrong(self) -> Iterator[str]:
+    def problems(self) -> Iterator[str]:
         """Yield a problem for excessive memory growth or an unexpected exit."""
-        if self.growth is not None and self.growth > _MOST_GROWTH:
+        if self.growth is not None and self.growth > _MAX_GROWTH:
             yield f"{self.pod.name} has grown by {self.growth:.0%} to {self.samples[-1][1]:.0f} MiB"
-        if self.end is None or self.killed or self.gave_up:
+        if self.terminated is None or self.killed or self.lost_lease:
             return
-        code, reason = self.end["exitCode"], self.end.get("reason")
+        code, reason = self.terminated["exitCode"], self.terminated.get("reason")
         # A starting process has no signal handlers yet, and on a busy machine the kubelet may kill it.
-        right = (0, *_SIGNALLED) if self.ready is None else (0,) if self.told_to_end else ()
-        if code not in right or reason == "OOMKilled":
-            how = "when it was told to" if self.told_to_end else "by itself, or by its liveness probe"
-            yield f"{self.pod.name} has ended with {code} ({reason}) {how}, at {self.end.get('finishedAt')}"
+        expected_codes = (0, *_SIGNAL_EXIT_CODES) if self.ready is None else (0,) if self.pod_deleting else ()
+        if code not in expected_codes or reason == "OOMKilled":
+            circumstance = "when it was told to" if self.pod_deleting else "by itself, or by its liveness probe"
+            yield f"{self.pod.name} has ended with {code} ({reason}) {circumstance}, at {self.terminated.get('finishedAt')}"
 
 
-class Processes:
+class ContainerMonitor:
     """Tracks all of Freehold's containers.
 
     Attributes:
@@ -113,48 +113,48 @@ class Processes:
 
     def __init__(self, cluster: Path) -> None:
         """Create a monitor. `cluster` is the directory that contains the node and log directories."""
-        self.lives: dict[str, Life] = {}
+        self.containers: dict[str, ContainerRecord] = {}
         self._cluster = cluster
         self._logs = cluster / "logs/pods"
         self._logs.mkdir()
 
-    def see(self, before: Object | None, after: Object | None) -> None:
+    def on_pod_change(self, before: Object | None, after: Object | None) -> None:
         """Record a pod change."""
         pod = after or before
         assert pod
         for status in pod.status.get("containerStatuses", ()):
             if "running" in status["state"]:
-                life = self.lives.setdefault(status["containerID"], Life(pod))
-                life.pod, life.process = pod, life.process or _process_of(status["containerID"])
-                if status["ready"] and life.ready is None:
-                    life.ready = time.monotonic()
+                record = self.containers.setdefault(status["containerID"], ContainerRecord(pod))
+                record.pod, record.process = pod, record.process or _process_of(status["containerID"])
+                if status["ready"] and record.ready is None:
+                    record.ready = time.monotonic()
             for state in (status["lastState"], status["state"]):
                 if container := state.get("terminated", {}).get("containerID"):
-                    life = self.lives.setdefault(container, Life(pod))
-                    if life.end is None:
-                        life.end, life.told_to_end = state["terminated"], pod.deleting
+                    record = self.containers.setdefault(container, ContainerRecord(pod))
+                    if record.terminated is None:
+                        record.terminated, record.pod_deleting = state["terminated"], pod.deleting
         self._keep_logs()
 
-    def serving(self, component: str) -> list[Life]:
+    def serving(self, component: str) -> list[ContainerRecord]:
         """Return the running containers of a component that have become ready and are not terminating."""
-        ready = (each for each in self.lives.values() if each.ready is not None and not each.pod.deleting)
+        ready = (each for each in self.containers.values() if each.ready is not None and not each.pod.deleting)
         return [each for each in ready if each.component == component and each.process and each.process.alive]
 
-    async def weigh(self) -> None:
+    async def sample_memory(self) -> None:
         """Sample the memory use of all containers that have warmed up."""
         now = time.monotonic()
-        for life in self.lives.values():
-            if life.process and life.process.alive and now - (life.ready or now) >= _SETTLING_SECONDS:
-                life.samples += [(now, each) for each in _resident(life.process)]
+        for record in self.containers.values():
+            if record.process and record.process.alive and now - (record.ready or now) >= _WARM_UP_SECONDS:
+                record.samples += [(now, each) for each in _resident_mib(record.process)]
 
-    def wrong(self) -> Iterator[str]:
+    def problems(self) -> Iterator[str]:
         """Yield the problems of all containers, and the first unhandled exception in each log."""
-        for life in self.lives.values():
-            yield from life.wrong()
+        for record in self.containers.values():
+            yield from record.problems()
         self._keep_logs()
         for log in sorted(self._logs.iterdir()):
             pairs = pairwise(["", *log.read_text(errors="replace").splitlines()])
-            lines = [line for before, line in pairs if _ASYNCIOS_OWN not in before]
+            lines = [line for before, line in pairs if _ASYNCIO_EXIT_NOISE not in before]
             if hits := [line for line in lines if any(each in line for each in _UNHANDLED)]:
                 yield f"{len(hits)} unhandled exceptions in {log.name}, first: {hits[0]}"
 
@@ -172,11 +172,11 @@ def _process_of(container: str) -> ProcessId | None:
     for folder in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):  # the process has exited
             if container.rpartition("/")[2] in (folder / "cgroup").read_text():
-                return ProcessId.of(int(folder.name))
+                return ProcessId.from_pid(int(folder.name))
     return None
 
 
-def _resident(process: ProcessId) -> Iterator[float]:
+def _resident_mib(process: ProcessId) -> Iterator[float]:
     """Yield the resident memory of a process in MiB, or nothing if it has exited."""
     with suppress(OSError):
         for line in Path(f"/proc/{process.pid}/status").read_text().splitlines():

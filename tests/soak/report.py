@@ -15,23 +15,23 @@ import orjson
 from rich.table import Table
 
 from freehold_devstack.cluster import Cluster
-from freehold_devstack.progress import QUIET_SECONDS, console
+from freehold_devstack.progress import LINE_INTERVAL_SECONDS, console
 from freehold_devstack.snowflake.journal import JournalEntry, entry_to_dict
 from tests.harness.chart import NAMESPACE
-from tests.soak.installation import Size
+from tests.soak.installation import SoakSize
 from tests.soak.postgres import APPLICATIONS, SERVERS
-from tests.soak.processes import Life
-from tests.soak.servers import HOME
+from tests.soak.processes import ContainerRecord
+from tests.soak.servers import SERVER_NAMESPACE
 
-_TOLD = 20
+_MAX_PRINTED = 20
 """Maximum violations to print per stage."""
 
-_KEPT = {
+_DIAGNOSTIC_COMMANDS = {
     "resources.json": ("get", "snowflake,postgres,claims", "--all-namespaces", "--output=json"),
     "servers.yaml": (
         "get",
         "pods,clusters.postgresql.cnpg.io,databases.postgresql.cnpg.io,events",
-        f"--namespace={HOME}",
+        f"--namespace={SERVER_NAMESPACE}",
         "--output=yaml",
     ),
     "release.yaml": ("get", "pods,leases", f"--namespace={NAMESPACE}", "--output=yaml"),
@@ -40,7 +40,7 @@ _KEPT = {
 """Diagnostic files and the kubectl arguments that produce them."""
 
 
-class Report:
+class SoakReport:
     """The report of one soak test.
 
     Attributes:
@@ -49,54 +49,54 @@ class Report:
         journal: The requests that the controllers sent to Snowflake.
     """
 
-    def __init__(self, size: Size, seed: int) -> None:
+    def __init__(self, size: SoakSize, seed: int) -> None:
         self.seed = seed
         self.violations: list[str] = []
         self.counts: Mapping[str, Counter[str]] = {}
-        self.lives: Collection[Life] = ()
+        self.containers: Collection[ContainerRecord] = ()
         self.journal: Sequence[JournalEntry] = ()
         self._size = size
-        self._begun = self._shown = time.monotonic()
+        self._started_at = self._progress_at = time.monotonic()
         self._stages: dict[str, int] = {}
-        self._said: list[str] = []
+        self._lines: list[str] = []
 
-    def say(self, text: str, style: str | None = None) -> None:
+    def log(self, text: str, style: str | None = None) -> None:
         """Print a line with a UTC timestamp, as in the logs."""
-        self._said.append(f"{time.strftime('%H:%M:%S', time.gmtime())} {text}")
-        console.print(self._said[-1], style=style, markup=False, soft_wrap=True)
+        self._lines.append(f"{time.strftime('%H:%M:%S', time.gmtime())} {text}")
+        console.print(self._lines[-1], style=style, markup=False, soft_wrap=True)
 
-    def show(self, progress: str) -> None:
+    def show_progress(self, progress: str) -> None:
         """Print progress, unless progress was printed recently."""
-        if time.monotonic() - self._shown >= QUIET_SECONDS:
-            self._shown = time.monotonic()
-            self.say(progress, "dim")
+        if time.monotonic() - self._progress_at >= LINE_INTERVAL_SECONDS:
+            self._progress_at = time.monotonic()
+            self.log(progress, "dim")
 
     @contextmanager
     def stage(self, name: str) -> Iterator[None]:
         """Announce a stage and record its duration if it completes."""
-        self.say(name, "bold")
-        begun = time.monotonic()
+        self.log(name, "bold")
+        started = time.monotonic()
         yield
-        self._stages[name] = round(time.monotonic() - begun)
-        self.say(f"{name}: {self._stages[name]} s, {len(self.violations)} violations so far")
+        self._stages[name] = round(time.monotonic() - started)
+        self.log(f"{name}: {self._stages[name]} s, {len(self.violations)} violations so far")
 
-    def blame(self, found: Iterable[str]) -> None:
+    def add_violations(self, problems: Iterable[str]) -> None:
         """Record and print new violations."""
         known = set(self.violations)
-        new = [each for each in found if each not in known]
+        new = [each for each in problems if each not in known]
         self.violations += new
-        for each in new[:_TOLD]:
-            self.say(each, "red")
+        for each in new[:_MAX_PRINTED]:
+            self.log(each, "red")
 
-    def keep(self, cluster: Cluster) -> None:
+    def save_diagnostics(self, cluster: Cluster) -> None:
         """Save diagnostics to a temporary directory that outlasts the cluster."""
         folder = Path(tempfile.mkdtemp(prefix="freehold-soak-"))
-        self.say(f"violations, logs, journal and resources are kept in {folder}", "bold")
+        self.log(f"violations, logs, journal and resources are kept in {folder}", "bold")
         shutil.copytree(cluster.state.directory / "logs", folder / "logs")
         (folder / "violations.txt").write_text("\n".join(self.violations))
-        (folder / "soak.log").write_text("\n".join(self._said))
+        (folder / "soak.log").write_text("\n".join(self._lines))
         (folder / "journal.jsonl").write_bytes(b"\n".join(orjson.dumps(entry_to_dict(each)) for each in self.journal))
-        for name, arguments in _KEPT.items():
+        for name, arguments in _DIAGNOSTIC_COMMANDS.items():
             result = cluster.kubectl(*arguments, check=False)
             (folder / name).write_text(result.stdout or result.stderr)
 
@@ -117,19 +117,19 @@ class Report:
             "seed": self.seed,
             **{group: counts.total() for group, counts in self.counts.items()},
             "statements": sum(each.kind == "statement" for each in self.journal),
-            "processes": len(self.lives),
-            "gaveUp": sum(each.gave_up for each in self.lives),
+            "processes": len(self.containers),
+            "gaveUp": sum(each.lost_lease for each in self.containers),
             "memory": [
                 {
                     "process": each.component,
-                    "minutes": round(each.weighed / 60),
+                    "minutes": round(each.sampled_seconds / 60),
                     "mib": round(each.samples[-1][1]),
                     "growth": round(each.growth, 3),
                 }
-                for each in self.lives
+                for each in self.containers
                 if each.growth is not None
             ],
             "stages": self._stages,
             "violations": len(self.violations),
-            "seconds": round(time.monotonic() - self._begun),
+            "seconds": round(time.monotonic() - self._started_at),
         }

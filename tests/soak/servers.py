@@ -21,27 +21,27 @@ from freehold_devstack.cluster import Cluster
 
 PODS = ResourceType("", "v1", "pods", "Pod")
 
-HOME = "servers"
+SERVER_NAMESPACE = "servers"
 """Namespace of the servers, and the name of their class."""
 
-_SPARED = {"nodeSelector": {"kubernetes.io/hostname": "node1"}}
-_SHARE = {"requests": {"cpu": "200m"}}
+_ON_FIRST_NODE = {"nodeSelector": {"kubernetes.io/hostname": "node1"}}
+_CPU_REQUEST = {"requests": {"cpu": "200m"}}
 """A pod without a CPU request gets almost no time on a busy machine."""
 
 CLASS = {
     "provisioner": "postgresql.cnpg.io",
-    "config": {"instances": 1, "storage": "1Gi", "postgresVersion": "17", "resources": _SHARE},
-    "cnpg": {"affinity": _SPARED},
+    "config": {"instances": 1, "storage": "1Gi", "postgresVersion": "17", "resources": _CPU_REQUEST},
+    "cnpg": {"affinity": _ON_FIRST_NODE},
 }
 
 OPERATOR = ("deployment/cnpg-controller-manager", "--namespace=cnpg-system")
 
-_CATALOGUE = """
+_CATALOG_QUERY = """
 SELECT datname, oid, (datdba, datallowconn, datconnlimit, datacl)::text FROM pg_database WHERE datname LIKE 'app%'
 UNION ALL SELECT rolname, oid, pg_authid::text FROM pg_authid WHERE rolname LIKE 'app%'
 """
 
-Catalogue = dict[str, tuple[int, str]]
+CatalogSnapshot = dict[str, tuple[int, str]]
 """OID and properties of databases and roles, by name."""
 
 
@@ -52,23 +52,23 @@ def install_cloudnativepg(cluster: Cluster) -> None:
     cluster.kubectl("apply", "--server-side", f"--filename={cnpg.ensure().manifest}")
     # The released manifest allows a tenth of a core, and the operator exits if a probe or its Lease is a few seconds
     # late.
-    patient = {
+    container = {
         "name": "manager",
         "args": ["controller", "--webhook-port=9443"],
-        "resources": {**_SHARE, "limits": None},
+        "resources": {**_CPU_REQUEST, "limits": None},
         "startupProbe": None,
         "livenessProbe": None,
         "readinessProbe": {"timeoutSeconds": 30},
     }
     spec = {
         "strategy": {"type": "Recreate", "rollingUpdate": None},
-        "template": {"spec": {**_SPARED, "containers": [patient]}},
+        "template": {"spec": {**_ON_FIRST_NODE, "containers": [container]}},
     }
     cluster.kubectl("patch", *OPERATOR, f"--patch={json.dumps({'spec': spec})}")
 
 
 @dataclass(eq=False)
-class Server:
+class SoakServer:
     """A PostgresCluster with one instance.
 
     Attributes:
@@ -80,8 +80,8 @@ class Server:
 
     kube: KubeClient
     name: str
-    theirs: Catalogue = field(default_factory=dict)
-    asked: Counter[str] = field(default_factory=Counter)
+    foreign: CatalogSnapshot = field(default_factory=dict)
+    expected_creates: Counter[str] = field(default_factory=Counter)
     oids: defaultdict[str, set[int]] = field(default_factory=lambda: defaultdict(set))
 
     async def sql(
@@ -94,8 +94,8 @@ class Server:
             ApiError: The pod or the Secret cannot be read.
             psycopg.Error: The statement failed or the server did not respond.
         """
-        pod = await self.kube.get(PODS, f"{self.name}-1", HOME)
-        data = (await self.kube.get(SECRETS, *(secret or (f"{self.name}-secret", HOME)))).raw["data"]
+        pod = await self.kube.get(PODS, f"{self.name}-1", SERVER_NAMESPACE)
+        data = (await self.kube.get(SECRETS, *(secret or (f"{self.name}-secret", SERVER_NAMESPACE)))).raw["data"]
         user, password = (base64.b64decode(data[key]).decode() for key in ("username", "password"))
         if not (host := pod.status.get("podIP")):
             raise psycopg.OperationalError(f"{pod.name} has no address")
@@ -105,9 +105,9 @@ class Server:
             cursor = await connection.execute(statement.encode())
             return await cursor.fetchall() if cursor.description else []
 
-    async def look(self) -> Catalogue:
+    async def observe(self) -> CatalogSnapshot:
         """Return the current databases and roles, and record their OIDs. Raises the same errors as `sql`."""
-        found = {name: (oid, properties) for name, oid, properties in await self.sql(_CATALOGUE)}
-        for name, (oid, _) in found.items():
+        snapshot = {name: (oid, properties) for name, oid, properties in await self.sql(_CATALOG_QUERY)}
+        for name, (oid, _) in snapshot.items():
             self.oids[name].add(oid)
-        return found
+        return snapshot

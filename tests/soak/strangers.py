@@ -12,96 +12,112 @@ from random import Random
 from freehold.kinds.kind import Kind
 from freehold_devstack.snowflake.control_client import ControlApiError
 from tests.chaos import samples
-from tests.chaos.account import ROLE, STRANGER, Parts, Row, rows, send
-from tests.harness.endpoint import Endpoint
-from tests.soak.deeds import Deed
-from tests.soak.people import People
-from tests.soak.population import Place
+from tests.chaos.account import FOREIGN_ROLE, ROLE, Parts, Row, execute_sql, show_objects
+from tests.harness.endpoint import EmulatorProcess
+from tests.soak.deeds import SoakAction
+from tests.soak.people import SoakUsers
+from tests.soak.population import SoakResource
 
-CALM_SECONDS = 10.0
+QUIET_PERIOD_SECONDS = 10.0
 """Time after an action by which even a delayed statement has arrived."""
 
 
-class Strangers:
+class ExternalUsers:
     """The other users of the account.
 
     Attributes:
         lookalikes: Foreign objects with names similar to ours, by kind and name. They must never change.
     """
 
-    def __init__(self, endpoint: Endpoint, people: People, random: Random) -> None:
-        self.beside: dict[tuple[str, Parts], Row] = {}
-        self._endpoint = endpoint
-        self._people = people
+    def __init__(self, emulator: EmulatorProcess, users: SoakUsers, random: Random) -> None:
+        self.lookalikes: dict[tuple[str, Parts], Row] = {}
+        self._emulator = emulator
+        self._users = users
         self._random = random
 
     @property
-    def deeds(self) -> tuple[Deed, ...]:
+    def actions(self) -> tuple[SoakAction, ...]:
         return (
-            Deed("change", 10, lambda it: it.sound, self.change),
-            Deed("drop", 3, lambda it: it.leaf and it.sound, self.drop),
-            Deed("undrop", 2, lambda it: it.vanished, self.undrop),
-            Deed("replace", 1, lambda it: it.leaf and it.sound, self.replace),
-            Deed("squat", 1, lambda it: it.leaf and it.spec is None and it.theirs is None and it.roomy, self.squat),
+            SoakAction("change", 10, lambda resource: resource.is_managed, self.change),
+            SoakAction("drop", 3, lambda resource: resource.is_leaf and resource.is_managed, self.drop),
+            SoakAction("undrop", 2, lambda resource: resource.missing, self.undrop),
+            SoakAction("replace", 1, lambda resource: resource.is_leaf and resource.is_managed, self.replace),
+            SoakAction(
+                "squat",
+                1,
+                lambda resource: (
+                    resource.is_leaf
+                    and resource.spec is None
+                    and resource.foreign_row is None
+                    and resource.containers_declared
+                ),
+                self.take_name,
+            ),
         )
 
-    async def look_alike(self, place: Place) -> None:
+    async def create_lookalikes(self, resource: SoakResource) -> None:
         """Create two foreign objects: one whose name differs only in case, and one that matches the same LIKE pattern."""
-        *container, name = place.parts
+        *container, name = resource.parts
         for each in ((*container, name.lower()), (*container, name.replace("_", "X"))):
-            await send(self._endpoint, samples.create(place.kind, each))
-            self.beside[place.kind.name, each] = await self._row(place.kind, each)
+            await execute_sql(self._emulator, samples.create_statement(resource.kind, each))
+            self.lookalikes[resource.kind.name, each] = await self._row(resource.kind, each)
 
-    async def change(self, place: Place) -> bool:
-        note = f"theirs {self._random.randrange(10**6)}"
-        return await self._is_calm(place) and await self._can(f"ALTER {place.object} SET COMMENT = '{note}'")
+    async def change(self, resource: SoakResource) -> bool:
+        comment = f"theirs {self._random.randrange(10**6)}"
+        return await self._is_quiet_and_ready(resource) and await self._try_execute(
+            f"ALTER {resource.sql_object} SET COMMENT = '{comment}'"
+        )
 
-    async def drop(self, place: Place) -> bool:
-        if not await self._is_calm(place) or not await self._can(f"DROP {place.object}"):
+    async def drop(self, resource: SoakResource) -> bool:
+        if not await self._is_quiet_and_ready(resource) or not await self._try_execute(f"DROP {resource.sql_object}"):
             return False
-        place.lost += 1
-        place.vanished = place.kind.holds_data
+        resource.external_drops += 1
+        resource.missing = resource.kind.holds_data
         return True
 
-    async def undrop(self, place: Place) -> bool:
-        if not await self._can(f"UNDROP {place.object}"):
+    async def undrop(self, resource: SoakResource) -> bool:
+        if not await self._try_execute(f"UNDROP {resource.sql_object}"):
             return False
-        place.vanished = False
+        resource.missing = False
         return True
 
-    async def replace(self, place: Place) -> bool:
-        return await self._is_calm(place) and await self._make(place, "CREATE OR REPLACE")
+    async def replace(self, resource: SoakResource) -> bool:
+        return await self._is_quiet_and_ready(resource) and await self._create(resource, "CREATE OR REPLACE")
 
-    async def squat(self, place: Place) -> bool:
+    async def take_name(self, resource: SoakResource) -> bool:
         """Create a foreign object before its resource is declared."""
-        return self._is_old(place) and await self._people.get(place) is None and await self._make(place, "CREATE")
+        return (
+            self._is_quiet(resource)
+            and await self._users.get(resource) is None
+            and await self._create(resource, "CREATE")
+        )
 
-    async def leave(self, place: Place) -> None:
+    async def drop_foreign(self, resource: SoakResource) -> None:
         """Drop the foreign object that has a resource's name."""
-        await self._can(f"DROP {place.object}")
-        place.theirs = None
+        await self._try_execute(f"DROP {resource.sql_object}")
+        resource.foreign_row = None
 
-    async def _make(self, place: Place, verb: str) -> bool:
-        create = samples.create(place.kind, place.parts).replace("CREATE", verb, 1)
-        if not await self._can(create, self._random.choice((STRANGER, ROLE))):
+    async def _create(self, resource: SoakResource, verb: str) -> bool:
+        create = samples.create_statement(resource.kind, resource.parts).replace("CREATE", verb, 1)
+        if not await self._try_execute(create, self._random.choice((FOREIGN_ROLE, ROLE))):
             return False
-        place.theirs = await self._row(place.kind, place.parts)
+        resource.foreign_row = await self._row(resource.kind, resource.parts)
         return True
 
-    async def _can(self, statement: str, role: str = STRANGER) -> bool:
+    async def _try_execute(self, statement: str, role: str = FOREIGN_ROLE) -> bool:
         try:
-            await send(self._endpoint, statement, role)
+            await execute_sql(self._emulator, statement, role)
         except ControlApiError:
             return False
         return True
 
-    async def _is_calm(self, place: Place) -> bool:
-        return self._is_old(place) and await self._people.is_ready(place)
+    async def _is_quiet_and_ready(self, resource: SoakResource) -> bool:
+        return self._is_quiet(resource) and await self._users.is_ready(resource)
 
     @staticmethod
-    def _is_old(place: Place) -> bool:
-        return asyncio.get_running_loop().time() - place.touched > CALM_SECONDS
+    def _is_quiet(resource: SoakResource) -> bool:
+        return asyncio.get_running_loop().time() - resource.last_action_at > QUIET_PERIOD_SECONDS
 
     async def _row(self, kind: Kind, parts: Parts) -> Row:
-        found: Mapping[Parts, Row] = await rows(self._endpoint, kind, parts[-1])
-        return found[parts]
+        by_name: Mapping[Parts, Row] = await show_objects(self._emulator, kind, parts[-1])
+        return by_name[parts]

@@ -18,9 +18,9 @@ from freehold_devstack.snowflake.tokens import tokenize
 from tests.harness.declarations import MASKING_POLICY, TASK, VIEW
 
 CLAUSES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
-policy = partial(check_expression, clauses=CLAUSES)
+check_policy_body = partial(check_expression, clauses=CLAUSES)
 
-SOUND = (
+VALID = (
     "val", "'***'", "NULL", "TRUE", "-1", "1.5", '"Val"', "$$***$$", "CURRENT_ROLE() = 'R'",
     "CASE WHEN CURRENT_ROLE() = 'R' THEN val ELSE '***' END",
     "CASE val WHEN 'a' THEN CASE WHEN TRUE THEN 1 END ELSE 2 END",
@@ -39,7 +39,7 @@ SOUND = (
     "comment = 'x'", "a AND comment = 'x'", "CASE WHEN comment = 'x' THEN 1 END", "f(a) = comment", "(a comment = 1)",
     "'comment = 1'", "  val\n", "ÄÖ = 'ü'",
 )  # fmt: skip
-BROKEN = (
+INVALID = (
     ("", "is empty"), (" \n\t", "is empty"), ("-- nothing", "is empty"), ("/* nothing */", "is empty"),
     ("val\0", "NUL"), ("'\ud800'", "surrogate"),
     ("'a", "a string that begins in line 1 has no certain end"), ("'a''", "a string"), (r"'a\'", "a string"),
@@ -75,15 +75,15 @@ BROKEN = (
 )  # fmt: skip
 
 
-@pytest.mark.parametrize("text", SOUND)
+@pytest.mark.parametrize("text", VALID)
 def test_valid_expression_is_accepted(text: str) -> None:
-    policy(text)
+    check_policy_body(text)
 
 
-@pytest.mark.parametrize(("text", "why"), BROKEN)
-def test_anything_but_one_expression_is_rejected(text: str, why: str) -> None:
-    with pytest.raises(InvalidBody, match=why):
-        policy(text)
+@pytest.mark.parametrize(("text", "message"), INVALID)
+def test_anything_but_one_expression_is_rejected(text: str, message: str) -> None:
+    with pytest.raises(InvalidBody, match=message):
+        check_policy_body(text)
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_valid_queries_and_statements_are_accepted(check: Callable[[str], None],
 
 
 @pytest.mark.parametrize(
-    ("check", "text", "why"),
+    ("check", "text", "message"),
     [
         (check_query, "", "is empty"),
         (check_query, ";", "ends a query"),
@@ -121,8 +121,8 @@ def test_valid_queries_and_statements_are_accepted(check: Callable[[str], None],
         (check_statement, "CALL p('a", "a string"),
     ],
 )
-def test_anything_but_one_query_or_statement_is_rejected(check: Callable[[str], None], text: str, why: str) -> None:
-    with pytest.raises(InvalidBody, match=why):
+def test_anything_but_one_query_or_statement_is_rejected(check: Callable[[str], None], text: str, message: str) -> None:
+    with pytest.raises(InvalidBody, match=message):
         check(text)
 
 
@@ -132,27 +132,27 @@ def test_anything_but_one_query_or_statement_is_rejected(check: Callable[[str], 
 )
 def test_spec_validation_reports_invalid_sql(kind: Kind, field: str, value: str) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "X", field: value}
-    (fault,) = validate_spec(kind, kind.spec.model_validate(spec))
-    assert fault.startswith(f"spec.{field}: ")
+    (error,) = validate_spec(kind, kind.spec.model_validate(spec))
+    assert error.startswith(f"spec.{field}: ")
 
 
 PIECES = st.sampled_from(
     ["'", "''", '"', "$$", "$", "--", "//", "/*", "*/", "\n", "\r", ";", "(", ")", "[", "]", ",", "\\", "=", " ", "a",
      "END", "CASE", "COMMENT", "'x'", "1", "."]
 )  # fmt: skip
-FOLLOWING = " COMMENT = 'c'"
+NEXT_CLAUSE = " COMMENT = 'c'"
 
 
 @given(st.lists(PIECES, max_size=20).map("".join) | st.text(max_size=30))
 def test_accepted_expression_does_not_affect_following_clause(text: str) -> None:
     """The emulator's independent tokenizer must return the expression's tokens, then the clause's."""
     try:
-        policy(text)
+        check_policy_body(text)
         own = tokenize(text)[:-1]
     except (InvalidBody, SqlError):
         return
-    together = tokenize(to_sql(text).text + FOLLOWING)[:-1]
-    assert [each.text for each in together] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
+    combined = tokenize(to_sql(text).text + NEXT_CLAUSE)[:-1]
+    assert [each.text for each in combined] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
 
 
 @pytest.mark.parametrize(
@@ -161,5 +161,5 @@ def test_accepted_expression_does_not_affect_following_clause(text: str) -> None
 def test_longest_inputs_are_checked_quickly(text: str) -> None:
     started = time.process_time()
     with pytest.raises(InvalidBody):
-        policy(text)
+        check_policy_body(text)
     assert time.process_time() - started < 1

@@ -32,7 +32,7 @@ from tests.harness.memory import MemoryKube
 DATABASES = KINDS["Database"].resource.path
 IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",)))
 OTHER = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("OTHER",)))
-LONG = GRACE_PERIOD + timedelta(seconds=1)
+PAST_GRACE = GRACE_PERIOD + timedelta(seconds=1)
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ def holder(namespace: str, name: str = "analytics") -> Holder:
     return Holder(group=DATABASES.group, kind="Database", namespace=namespace, name=name, uid="1")
 
 
-def asked(namespace: str, identity: Identity = IDENTITY) -> Claim:
+def requested_claim(namespace: str, identity: Identity = IDENTITY) -> Claim:
     return new_claim(identity, "ACME.PROD", holder(namespace))
 
 
@@ -62,7 +62,7 @@ def apply(kube: MemoryKube, namespace: str, database: str = "ANALYTICS", **spec:
     kube.put(DATABASES, "analytics", namespace, spec={"name": database, **spec})
 
 
-def offer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
+def offer_transfer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
     """Apply the Database in the namespace with the transfer annotation."""
     kube.put(
         DATABASES,
@@ -73,19 +73,19 @@ def offer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
     )
 
 
-async def give_evidence(store: ClaimStore, identity: Identity = IDENTITY) -> OwnershipProof:
+async def record_ownership(store: ClaimStore, identity: Identity = IDENTITY) -> OwnershipProof:
     claim = await store.read(identity.hash)
     assert claim is not None
     now = store.now()
-    evidence = OwnershipProof(how="created", created_on=now, role="R", time=now)
-    await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
-    return evidence
+    proof = OwnershipProof(how="created", created_on=now, role="R", time=now)
+    await store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
+    return proof
 
 
 async def test_first_requester_acquires_claim_and_second_gets_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    first = await acquire(store, asked("a"))
-    second = await acquire(store, asked("b"))
+    first = await acquire(store, requested_claim("a"))
+    second = await acquire(store, requested_claim("b"))
     assert isinstance(first, Acquired)
     assert first.mode is AcquireMode.CREATED
     assert isinstance(second, ClaimConflict)
@@ -94,7 +94,7 @@ async def test_first_requester_acquires_claim_and_second_gets_conflict(kube: Mem
 
 async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     assert [claim.name for claim in await store.list_by_holder(holder("a"))] == [IDENTITY.hash]
     assert await store.list_by_holder(holder("b")) == ()
 
@@ -102,19 +102,19 @@ async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> 
 async def test_live_claim_conflicts_after_grace_period_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     apply(kube, "a")
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
     kube.writes.clear()
-    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
+    assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
     assert kube.writes == []
 
 
 async def test_claim_of_holder_that_was_never_created_is_taken_after_grace_period(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
-    kube.advance(LONG)
-    outcome = await acquire(store, asked("b"))
+    await acquire(store, requested_claim("a"))
+    assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
     assert outcome.mode is AcquireMode.TAKEN
     assert outcome.claim.spec.holder.is_same(holder("b"))
@@ -123,62 +123,62 @@ async def test_claim_of_holder_that_was_never_created_is_taken_after_grace_perio
 
 async def test_takeover_starts_new_grace_period(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
-    await acquire(store, asked("b"))
-    assert isinstance(await acquire(store, asked("a")), ClaimConflict)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
+    await acquire(store, requested_claim("b"))
+    assert isinstance(await acquire(store, requested_claim("a")), ClaimConflict)
 
 
 async def test_holder_with_changed_identity_frees_claim_without_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     apply(kube, "a", "RENAMED")
-    kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Acquired)
+    kube.advance(PAST_GRACE)
+    assert isinstance(await acquire(store, requested_claim("b")), Acquired)
 
 
 async def test_observe_only_holder_frees_claim_without_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     apply(kube, "a", managementPolicies={"observeOnly": True})
-    kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Acquired)
+    kube.advance(PAST_GRACE)
+    assert isinstance(await acquire(store, requested_claim("b")), Acquired)
 
 
 async def test_claim_with_proof_stays_live_after_holder_changes_identity(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    await give_evidence(store)
+    await acquire(store, requested_claim("a"))
+    await record_ownership(store)
     apply(kube, "a", "RENAMED")
-    kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
+    kube.advance(PAST_GRACE)
+    assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
 
 
 async def test_reapplied_holder_keeps_proof_of_ownership(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    evidence = await give_evidence(store)
-    kube.advance(LONG)
-    outcome = await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
+    proof = await record_ownership(store)
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim("a"))
     assert isinstance(outcome, Acquired)
-    assert outcome.claim.spec.evidence == evidence
+    assert outcome.claim.spec.evidence == proof
 
 
 async def test_reapplied_holder_gets_new_grace_period(kube: MemoryKube) -> None:
     """Otherwise, another resource could take the claim while the holder's request is in flight."""
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
-    await acquire(store, asked("a"))
-    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
+    await acquire(store, requested_claim("a"))
+    assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
 
 
 async def test_new_holder_starts_without_proof_of_ownership(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    await give_evidence(store)
-    kube.advance(LONG)
-    outcome = await acquire(store, asked("b"))
+    await acquire(store, requested_claim("a"))
+    await record_ownership(store)
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
     assert outcome.claim.spec.evidence is None
 
@@ -193,31 +193,31 @@ def _two_constraints() -> list[Identity]:
     ]
 
 
-@pytest.mark.parametrize("asker", ["a", "b"])
-async def test_claim_is_recreated_for_identity_with_different_spelling(kube: MemoryKube, asker: str) -> None:
+@pytest.mark.parametrize("requester", ["a", "b"])
+async def test_claim_is_recreated_for_identity_with_different_spelling(kube: MemoryKube, requester: str) -> None:
     primary, unique = _two_constraints()
     store = ClaimStore(kube)
-    await acquire(store, asked("a", primary))
-    kube.advance(LONG)
-    outcome = await acquire(store, asked(asker, unique))
+    await acquire(store, requested_claim("a", primary))
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim(requester, unique))
     assert isinstance(outcome, Acquired)
     assert outcome.claim.spec.identity.fqn == 'UNIQUE "K" ON TABLE "D"."S"."T"'
     assert outcome.claim == await store.read(primary.hash)
-    assert outcome.claim.spec.holder.is_same(holder(asker))
+    assert outcome.claim.spec.holder.is_same(holder(requester))
 
 
 async def test_claim_keeps_its_spelling_if_delete_is_forbidden(kube: MemoryKube) -> None:
     primary, unique = _two_constraints()
     store = ClaimStore(kube)
-    await acquire(store, asked("a", primary))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a", primary))
+    kube.advance(PAST_GRACE)
 
-    def refuse(verb: str, _plural: str, _name: str) -> None:
+    def forbid_delete(verb: str, _plural: str, _name: str) -> None:
         if verb == "delete":
             raise Forbidden(403, "Forbidden", "no")
 
-    kube.before = refuse
-    outcome = await acquire(store, asked("b", unique))
+    kube.before_request = forbid_delete
+    outcome = await acquire(store, requested_claim("b", unique))
     assert isinstance(outcome, Acquired)
     assert (outcome.mode, outcome.claim.spec.identity.fqn) == (AcquireMode.TAKEN, primary.fqn)
 
@@ -227,24 +227,24 @@ async def test_holder_keeps_proof_when_spelling_changes(kube: MemoryKube) -> Non
         Identity(
             IDENTITY.account,
             "GRANT",
-            slots.grant("SELECT", slots.object_part(word, "D", "S", "T"), slots.object_part("ROLE", "R")),
+            slots.grant("SELECT", slots.object_part(object_type, "D", "S", "T"), slots.object_part("ROLE", "R")),
         )
-        for word in ("TABLE", "VIEW")
+        for object_type in ("TABLE", "VIEW")
     )
     store = ClaimStore(kube)
-    await acquire(store, asked("a", table))
-    evidence = await give_evidence(store, table)
-    outcome = await acquire(store, asked("a", view))
+    await acquire(store, requested_claim("a", table))
+    proof = await record_ownership(store, table)
+    outcome = await acquire(store, requested_claim("a", view))
     assert isinstance(outcome, Acquired)
-    assert (outcome.claim.spec.evidence, outcome.claim.spec.identity.fqn) == (evidence, table.fqn)
+    assert (outcome.claim.spec.evidence, outcome.claim.spec.identity.fqn) == (proof, table.fqn)
 
 
 async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     apply(kube, "a")
     kube.writes.clear()
-    outcome = await acquire(store, asked("a"))
+    outcome = await acquire(store, requested_claim("a"))
     assert isinstance(outcome, Acquired)
     assert outcome.mode is AcquireMode.KEPT
     assert kube.writes == []
@@ -255,97 +255,97 @@ async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> No
 )
 async def test_claim_is_not_taken_while_holder_cannot_be_read(kube: MemoryKube, error: Exception) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
 
     def fail(verb: str, plural: str, _name: str) -> None:
         if (verb, plural) == ("get", "databases"):
             raise error
 
-    kube.before = fail
+    kube.before_request = fail
     kube.writes.clear()
-    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
+    assert isinstance(await acquire(store, requested_claim("b")), HolderUnknown)
     assert kube.writes == []
 
 
 async def test_claim_is_not_taken_while_holders_account_is_unknown(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     apply(kube, "a")
     kube.remove(PROVIDER_CONFIG.path, "default", "a")
-    kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
+    kube.advance(PAST_GRACE)
+    assert isinstance(await acquire(store, requested_claim("b")), HolderUnknown)
 
 
 async def test_loser_of_race_for_free_claim_gets_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
 
-    def overtake(verb: str, plural: str, name: str) -> None:
+    def write_concurrently(verb: str, plural: str, name: str) -> None:
         if verb == "replace":
-            kube.before = lambda *_: None
+            kube.before_request = lambda *_: None
             stored = kube.objects[plural, "", name]
             now = kube.clock.isoformat()
             stored["spec"]["holder"] = {**stored["spec"]["holder"], "namespace": "c", "since": now}
             stored["metadata"]["resourceVersion"] = "overtaken"
 
-    kube.before = overtake
-    outcome = await acquire(store, asked("b"))
+    kube.before_request = write_concurrently
+    outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, ClaimConflict)
     assert outcome.claim.spec.holder.namespace == "c"
 
 
 async def test_claim_deleted_during_read_is_created_again(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
 
-    def vanish(verb: str, plural: str, name: str) -> None:
+    def delete_concurrently(verb: str, plural: str, name: str) -> None:
         if (verb, plural) == ("get", "claims"):
-            kube.before = lambda *_: None
+            kube.before_request = lambda *_: None
             kube.remove(CLAIM.path, name)
 
-    kube.before = vanish
-    outcome = await acquire(store, asked("b"))
+    kube.before_request = delete_concurrently
+    outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
     assert outcome.mode is AcquireMode.CREATED
 
 
 async def test_repeated_write_conflicts_leave_result_undecided(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
 
     def conflict(verb: str, _plural: str, _name: str) -> None:
         if verb == "replace":
             raise Conflict(409, "Conflict", "modified")
 
-    kube.before = conflict
-    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
+    kube.before_request = conflict
+    assert isinstance(await acquire(store, requested_claim("b")), HolderUnknown)
 
 
-@pytest.mark.parametrize("wait", [timedelta(), LONG])
+@pytest.mark.parametrize("wait", [timedelta(), PAST_GRACE])
 async def test_dry_run_gives_same_result_without_writes(kube: MemoryKube, wait: timedelta) -> None:
     store = ClaimStore(kube)
-    assert isinstance(await acquire(store, asked("a"), dry_run=True), Acquired)
+    assert isinstance(await acquire(store, requested_claim("a"), dry_run=True), Acquired)
     assert kube.writes == []
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     kube.advance(wait)
     kube.writes.clear()
-    dry = await acquire(store, asked("b"), dry_run=True)
+    dry = await acquire(store, requested_claim("b"), dry_run=True)
     assert kube.writes == []
-    assert type(dry) is type(await acquire(store, asked("b")))
+    assert type(dry) is type(await acquire(store, requested_claim("b")))
 
 
-@pytest.mark.parametrize("wait", [timedelta(), LONG])
+@pytest.mark.parametrize("wait", [timedelta(), PAST_GRACE])
 @pytest.mark.parametrize("dry_run", [False, True])
 async def test_transfer_target_waits_for_holder_deletion(kube: MemoryKube, wait: timedelta, *, dry_run: bool) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    offer(kube, "b/analytics")
+    await acquire(store, requested_claim("a"))
+    offer_transfer(kube, "b/analytics")
     kube.advance(wait)
     kube.writes.clear()
-    outcome = await acquire(store, asked("b"), dry_run=dry_run)
+    outcome = await acquire(store, requested_claim("b"), dry_run=dry_run)
     assert isinstance(outcome, TransferPending)
     assert outcome.claim.spec.holder.is_same(holder("a"))
     assert kube.writes == []
@@ -354,62 +354,62 @@ async def test_transfer_target_waits_for_holder_deletion(kube: MemoryKube, wait:
 @pytest.mark.parametrize("to", ["b", "b/other", "c/analytics", "b/analytics/", "*/*", "a/analytics"])
 async def test_only_named_transfer_target_is_accepted(kube: MemoryKube, to: str) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    offer(kube, to)
-    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
+    await acquire(store, requested_claim("a"))
+    offer_transfer(kube, to)
+    assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
 
 
 async def test_transfer_target_must_have_holders_kind(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    offer(kube, "b/analytics")
+    await acquire(store, requested_claim("a"))
+    offer_transfer(kube, "b/analytics")
     imposter = holder("b").model_copy(update={"kind": "Schema"})
     assert isinstance(await acquire(store, new_claim(IDENTITY, "ACME.PROD", imposter)), ClaimConflict)
 
 
 async def test_transferred_claim_belongs_to_target_with_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    evidence = await give_evidence(store)
+    await acquire(store, requested_claim("a"))
+    proof = await record_ownership(store)
     apply(kube, "b")
     current = await store.read(IDENTITY.hash)
     assert current is not None
     await store.replace(current, transfer_claim(current, holder("b"), store.now()))
-    kube.advance(LONG)
-    outcome = await acquire(store, asked("b"))
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
-    assert (outcome.mode, outcome.claim.spec.evidence) == (AcquireMode.KEPT, evidence)
-    assert isinstance(await acquire(store, asked("a")), ClaimConflict)
+    assert (outcome.mode, outcome.claim.spec.evidence) == (AcquireMode.KEPT, proof)
+    assert isinstance(await acquire(store, requested_claim("a")), ClaimConflict)
     assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
 
 async def test_owner_annotation_always_matches_holder(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
 
-    def shown() -> str:
+    def owner_annotation() -> str:
         return str(kube.objects["claims", "", IDENTITY.hash]["metadata"]["annotations"][OWNER_ANNOTATION])
 
-    await acquire(store, asked("a"))
-    assert shown() == "a/analytics"
-    kube.advance(LONG)
-    await acquire(store, asked("b"))
-    assert shown() == "b/analytics"
+    await acquire(store, requested_claim("a"))
+    assert owner_annotation() == "a/analytics"
+    kube.advance(PAST_GRACE)
+    await acquire(store, requested_claim("b"))
+    assert owner_annotation() == "b/analytics"
 
 
 async def test_claim_is_not_taken_from_holder_of_other_api_group(kube: MemoryKube) -> None:
     """The other group may have a kind with the same name as one of ours."""
     store = ClaimStore(kube)
-    stranger = holder("a").model_copy(update={"group": "postgres.freehold.dev"})
-    await acquire(store, new_claim(IDENTITY, "ACME.PROD", stranger))
-    kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
+    foreign_holder = holder("a").model_copy(update={"group": "postgres.freehold.dev"})
+    await acquire(store, new_claim(IDENTITY, "ACME.PROD", foreign_holder))
+    kube.advance(PAST_GRACE)
+    assert isinstance(await acquire(store, requested_claim("b")), HolderUnknown)
 
 
 async def test_free_claim_is_garbage_collected(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     assert not await garbage_collect(store, IDENTITY.hash)
-    kube.advance(LONG)
+    kube.advance(PAST_GRACE)
     assert await garbage_collect(store, IDENTITY.hash)
     assert not await garbage_collect(store, IDENTITY.hash)
     assert await store.read(IDENTITY.hash) is None
@@ -417,9 +417,9 @@ async def test_free_claim_is_garbage_collected(kube: MemoryKube) -> None:
 
 async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     apply(kube, "a")
-    kube.advance(LONG)
+    kube.advance(PAST_GRACE)
     assert not await garbage_collect(store, IDENTITY.hash)
     kube.remove(DATABASES, "analytics", "a")
     claim = await store.read(IDENTITY.hash)
@@ -428,7 +428,7 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
         claim, claim.spec.model_copy(update={"mark": CreateAttempt(attempt=1, since=kube.clock, outcome="sent")})
     )
     assert not await garbage_collect(store, IDENTITY.hash)
-    await give_evidence(store)
+    await record_ownership(store)
     assert not await garbage_collect(store, IDENTITY.hash)
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
@@ -437,23 +437,23 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
 
 async def test_claim_taken_during_garbage_collection_is_kept(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    kube.advance(LONG)
+    await acquire(store, requested_claim("a"))
+    kube.advance(PAST_GRACE)
 
-    def overtake(verb: str, _plural: str, name: str) -> None:
+    def write_concurrently(verb: str, _plural: str, name: str) -> None:
         if verb == "delete":
             kube.objects["claims", "", name]["metadata"]["resourceVersion"] = "overtaken"
 
-    kube.before = overtake
+    kube.before_request = write_concurrently
     assert not await garbage_collect(store, IDENTITY.hash)
     assert await store.read(IDENTITY.hash) is not None
 
 
 async def test_acquire_all_allows_pending_transfer(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("a"))
-    offer(kube, "b/analytics")
-    outcomes = await acquire_all(store, [asked("b"), asked("b", OTHER)])
+    await acquire(store, requested_claim("a"))
+    offer_transfer(kube, "b/analytics")
+    outcomes = await acquire_all(store, [requested_claim("b"), requested_claim("b", OTHER)])
     assert isinstance(outcomes, tuple)
     assert {type(each) for each in outcomes} == {Acquired, TransferPending}
     assert await store.read(OTHER.hash) is not None
@@ -470,13 +470,13 @@ async def test_acquire_all_rolls_back_on_failure(kube: MemoryKube, failure: Base
         if (verb, name) == ("create", second.hash):
             raise failure
 
-    kube.before = fail
+    kube.before_request = fail
     with pytest.raises(type(failure)):
-        await acquire_all(store, [asked("a", second), asked("a", first)])
+        await acquire_all(store, [requested_claim("a", second), requested_claim("a", first)])
     assert await store.read(first.hash) is None
 
 
-class Stuck(MemoryKube):
+class HangingKube(MemoryKube):
     """An API server that hangs on the second create, and on every delete unless `deletes` is set."""
 
     deletes = True
@@ -497,14 +497,14 @@ async def test_acquire_all_rolls_back_on_timeout_within_time_limit(
     monkeypatch: pytest.MonkeyPatch, *, deletes: bool
 ) -> None:
     monkeypatch.setattr("freehold.claim_contest.ROLLBACK_TIMEOUT_SECONDS", 0.05)
-    kube = Stuck()
+    kube = HangingKube()
     kube.deletes = deletes
     store = ClaimStore(kube)
     first, second = sorted([IDENTITY, OTHER])
     async with asyncio.timeout(10):
         with pytest.raises(TimeoutError):
             async with asyncio.timeout(0.05):
-                await acquire_all(store, [asked("a", second), asked("a", first)])
+                await acquire_all(store, [requested_claim("a", second), requested_claim("a", first)])
     assert (await store.read(first.hash) is None) is deletes
     assert await store.read(second.hash) is None
 
@@ -521,26 +521,28 @@ async def test_claim_left_by_failed_rollback_is_free_after_grace_period(kube: Me
                 409, "AlreadyExists", "taken since it was looked at, and given back before the next look"
             )
 
-    kube.before = fail
-    assert isinstance(await acquire_all(store, [asked("a", first), asked("a", second)]), HolderUnknown)
-    kube.before = lambda _verb, _plural, _name: None
-    kube.advance(LONG)
-    outcome = await acquire(store, asked("c", first))
+    kube.before_request = fail
+    assert isinstance(
+        await acquire_all(store, [requested_claim("a", first), requested_claim("a", second)]), HolderUnknown
+    )
+    kube.before_request = lambda _verb, _plural, _name: None
+    kube.advance(PAST_GRACE)
+    outcome = await acquire(store, requested_claim("c", first))
     assert isinstance(outcome, Acquired)
     assert outcome.mode is AcquireMode.TAKEN
 
 
 async def test_acquire_all_dry_run_gives_result_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    claims = [asked("b"), asked("b", OTHER)]
+    claims = [requested_claim("b"), requested_claim("b", OTHER)]
     assert isinstance(await acquire_all(store, claims, dry_run=True), tuple)
-    await acquire(store, asked("a"))
+    await acquire(store, requested_claim("a"))
     kube.writes.clear()
     assert isinstance(await acquire_all(store, claims, dry_run=True), ClaimConflict)
     assert kube.writes == []
 
 
-class Patient(MemoryKube):
+class PairedReadsKube(MemoryKube):
     """An API server that responds to reads only when two are in flight."""
 
     def __init__(self) -> None:
@@ -553,51 +555,53 @@ class Patient(MemoryKube):
 
 
 async def test_acquire_all_reads_claims_concurrently() -> None:
-    claims = [asked("a"), asked("a", OTHER)]
+    claims = [requested_claim("a"), requested_claim("a", OTHER)]
     async with asyncio.timeout(10):
-        held = await acquire_all(ClaimStore(Patient()), claims)
-    assert isinstance(held, tuple)
-    assert len(held) == len(claims)
+        acquired = await acquire_all(ClaimStore(PairedReadsKube()), claims)
+    assert isinstance(acquired, tuple)
+    assert len(acquired) == len(claims)
 
 
 async def test_acquire_all_acquires_all_or_nothing(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     taken, free = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
-    await acquire(store, asked("a", taken))
-    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", free)]), ClaimConflict)
+    await acquire(store, requested_claim("a", taken))
+    assert isinstance(
+        await acquire_all(store, [requested_claim("b", taken), requested_claim("b", free)]), ClaimConflict
+    )
     assert await store.read(free.hash) is None
     assert (await store.list_by_holder(holder("a")))[0].name == taken.hash
 
 
 async def test_acquire_all_takes_nothing_from_deleted_holder_on_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    await acquire(store, asked("gone"))
-    evidence = await give_evidence(store)
+    await acquire(store, requested_claim("gone"))
+    proof = await record_ownership(store)
     kube.advance(GRACE_PERIOD)
     # Several names, so that both acquisition orders occur.
     names = [f"X{number}" for number in range(6)]
     for each in (Identity("R.A", "DATABASE", Name((name,))) for name in names):
-        await acquire(store, asked("b", each))
-        assert isinstance(await acquire_all(store, [asked("a"), asked("a", each)]), ClaimConflict)
-    left = await store.read(IDENTITY.hash)
-    assert left is not None
-    assert (left.spec.holder.namespace, left.spec.evidence) == ("gone", evidence)
+        await acquire(store, requested_claim("b", each))
+        assert isinstance(await acquire_all(store, [requested_claim("a"), requested_claim("a", each)]), ClaimConflict)
+    remaining = await store.read(IDENTITY.hash)
+    assert remaining is not None
+    assert (remaining.spec.holder.namespace, remaining.spec.evidence) == ("gone", proof)
 
 
 async def test_rollback_keeps_previously_held_claims(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     taken, own = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
-    await acquire(store, asked("a", taken))
-    await acquire(store, asked("b", own))
-    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", own)]), ClaimConflict)
+    await acquire(store, requested_claim("a", taken))
+    await acquire(store, requested_claim("b", own))
+    assert isinstance(await acquire_all(store, [requested_claim("b", taken), requested_claim("b", own)]), ClaimConflict)
     assert await store.read(own.hash) is not None
 
 
 async def test_claim_delete_has_resource_version_precondition(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
-    outcome = await acquire(store, asked("a"))
+    outcome = await acquire(store, requested_claim("a"))
     assert isinstance(outcome, Acquired)
-    await give_evidence(store)
+    await record_ownership(store)
     with pytest.raises(Conflict):
         await store.delete(outcome.claim)
     current = await store.read(IDENTITY.hash)

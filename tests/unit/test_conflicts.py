@@ -30,7 +30,7 @@ def claim(kind: str = "Table") -> Claim:
     ],
 )
 @pytest.mark.parametrize(
-    ("say", "verb"),
+    ("format_message", "verb"),
     [
         (conflict_message, "is owned by"),
         (holder_unknown_message, "is claimed by"),
@@ -38,29 +38,29 @@ def claim(kind: str = "Table") -> Claim:
     ],
 )
 def test_message_names_object_and_reveals_owner_by_detail_level(
-    say: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
+    format_message: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
 ) -> None:
-    assert callable(say)
-    said = say(claim(), holder(namespace, "mine"), detail)
-    assert said.startswith(f'Table "D"."S"."T" in account ACME.PROD {verb} {owner}')
-    assert ("orders" in said) is ("orders" in owner)
-    assert "\n" not in said
+    assert callable(format_message)
+    message = format_message(claim(), holder(namespace, "mine"), detail)
+    assert message.startswith(f'Table "D"."S"."T" in account ACME.PROD {verb} {owner}')
+    assert ("orders" in message) is ("orders" in owner)
+    assert "\n" not in message
 
 
 def test_full_detail_explains_how_to_transfer_ownership() -> None:
-    said = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
-    assert "delete that resource first" in said
-    assert "freehold.dev/hand-over-to=b/mine" in said
+    message = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
+    assert "delete that resource first" in message
+    assert "freehold.dev/hand-over-to=b/mine" in message
 
 
 def test_transfer_is_not_suggested_for_other_kind() -> None:
-    said = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
-    assert "delete that resource first" in said
-    assert "hand-over" not in said
+    message = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
+    assert "delete that resource first" in message
+    assert "hand-over" not in message
 
 
 @pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])
 def test_hidden_owner_message_refers_to_administrator(detail: OwnerDetail) -> None:
-    said = conflict_message(claim(), holder("b", "mine"), detail)
-    assert "choose another name, or ask who runs Freehold" in said
-    assert "secret-team" not in said
+    message = conflict_message(claim(), holder("b", "mine"), detail)
+    assert "choose another name, or ask who runs Freehold" in message
+    assert "secret-team" not in message

@@ -23,18 +23,18 @@ from freehold_devstack.snowflake.statements import parse
 TYPES = load()
 """Object types of the emulator, which must be able to parse every statement."""
 
-BORN = datetime(2026, 11, 30, tzinfo=UTC)
+CREATED_ON = datetime(2026, 11, 30, tzinfo=UTC)
 OFF = {"LOG_LEVEL": Parameter("OFF", "")}
 PINNED = {"LOG_LEVEL": Parameter("OFF", "DATABASE")}
 INHERITED = {"LOG_LEVEL": Parameter("OFF", "ACCOUNT")}
-UNHEARD_OF = {**OFF, "BRAND_NEW": Parameter("1", "DATABASE")}
+UNDECLARED = {**OFF, "BRAND_NEW": Parameter("1", "DATABASE")}
 
 CASES = [
     # Case ID, kind, spec, SHOW columns, parameters, expected statement.
     ("all that is set is said", "Database", {"comment": "a"}, {}, OFF, "CREATE OR ALTER DATABASE \"X\" COMMENT = 'a'"),
     ("a value from outside isn't the object's", "Database", {"comment": "a"}, {}, INHERITED, "CREATE OR ALTER"),
     ("a parameter that the spec leaves alone is kept", "Database", {"comment": "a"}, {}, PINNED, None),
-    ("a parameter that no field declares is kept", "Database", {"comment": "a"}, {}, UNHEARD_OF, None),
+    ("a parameter that no field declares is kept", "Database", {"comment": "a"}, {}, UNDECLARED, None),
     (
         "one that the spec sets is said",
         "Database",
@@ -96,22 +96,24 @@ CASES = [
 def test_create_or_alter_is_used_only_if_nothing_is_lost(
     kind: str, spec: dict[str, Any], columns: dict[str, Any], parameters: Any, expected: str | None
 ) -> None:
-    declared = KINDS[kind]
-    wanted = declared.spec.model_validate({"name": "X", **spec})
-    target = declared.target(("D", "X") if kind == "Schema" else ("X",))
-    seen = Observation({"name": "X", "created_on": BORN, "comment": "", "options": "", **columns}, parameters, {})
-    found = planning.diff_fields(declared, wanted, seen, ())
-    statement = create_or_alter.build_create_or_alter(declared, target, wanted, seen, found)
+    definition = KINDS[kind]
+    desired = definition.spec.model_validate({"name": "X", **spec})
+    target = definition.target(("D", "X") if kind == "Schema" else ("X",))
+    observation = Observation(
+        {"name": "X", "created_on": CREATED_ON, "comment": "", "options": "", **columns}, parameters, {}
+    )
+    diffs = planning.diff_fields(definition, desired, observation, ())
+    statement = create_or_alter.build_create_or_alter(definition, target, desired, observation, diffs)
     assert (statement is None) == (expected is None)
     assert statement is None or (expected is not None and expected in statement.text)
 
 
 def test_field_removed_from_spec_is_reset_by_omission() -> None:
     database = KINDS["Database"]
-    wanted = database.spec.model_validate({"name": "X", "comment": "a"})
-    seen = Observation({"name": "X", "created_on": BORN, "comment": "", "options": ""}, PINNED, {})
-    found = planning.diff_fields(database, wanted, seen, {"logLevel"})
-    statement = create_or_alter.build_create_or_alter(database, database.target(("X",)), wanted, seen, found)
+    desired = database.spec.model_validate({"name": "X", "comment": "a"})
+    observation = Observation({"name": "X", "created_on": CREATED_ON, "comment": "", "options": ""}, PINNED, {})
+    diffs = planning.diff_fields(database, desired, observation, {"logLevel"})
+    statement = create_or_alter.build_create_or_alter(database, database.target(("X",)), desired, observation, diffs)
     assert statement is not None
     assert "LOG_LEVEL" not in statement.text
 
@@ -141,7 +143,7 @@ THING = Kind(
     create_or_alter=True,
 )
 
-REDEFINED = [
+REDEFINITION_CASES = [
     # Case ID, spec, SHOW columns, parameters, tracked fields, expected change, expected statement.
     ("another body", {}, {"body": "a"}, OFF, (), Change.CREATE_OR_ALTER, "CREATE OR ALTER THING \"X\" BODY = 'b'"),
     ("the same body", {}, {"body": "b"}, OFF, (), None, None),
@@ -181,7 +183,7 @@ REDEFINED = [
 
 @pytest.mark.parametrize(
     ("spec", "columns", "parameters", "tracked", "change", "expected"),
-    [pytest.param(*case[1:], id=case[0]) for case in REDEFINED],
+    [pytest.param(*case[1:], id=case[0]) for case in REDEFINITION_CASES],
 )
 def test_field_without_alter_uses_create_or_alter_or_requires_recreation(
     spec: dict[str, Any],
@@ -191,34 +193,36 @@ def test_field_without_alter_uses_create_or_alter_or_requires_recreation(
     change: Change | None,
     expected: str | None,
 ) -> None:
-    wanted = ThingSpec.model_validate({"name": "X", "body": "b", **spec})
-    target, seen = THING.target(("X",)), Observation({"comment": "", "version": None, **columns}, parameters, {})
-    found = planning.diff_fields(THING, wanted, seen, tracked)
-    settled = create_or_alter.with_recreate_fallback(THING, target, wanted, seen, found, unsupported=False)
-    assert {each.change for each in settled if each.name != "logLevel"} == ({change} if change else set())
-    statement = create_or_alter.build_create_or_alter(THING, target, wanted, seen, found) if settled == found else None
+    desired = ThingSpec.model_validate({"name": "X", "body": "b", **spec})
+    target, observation = THING.target(("X",)), Observation({"comment": "", "version": None, **columns}, parameters, {})
+    diffs = planning.diff_fields(THING, desired, observation, tracked)
+    resolved = create_or_alter.with_recreate_fallback(THING, target, desired, observation, diffs, unsupported=False)
+    assert {each.change for each in resolved if each.name != "logLevel"} == ({change} if change else set())
+    statement = (
+        create_or_alter.build_create_or_alter(THING, target, desired, observation, diffs) if resolved == diffs else None
+    )
     assert expected == (statement.text if statement and change else None)
 
 
 def test_recreation_is_required_if_create_or_alter_is_unsupported() -> None:
-    wanted = ThingSpec.model_validate({"name": "X", "body": "b", "comment": "c"})
-    target, seen = THING.target(("X",)), Observation({"comment": "", "version": None, "body": "a"}, OFF, {})
-    found = planning.diff_fields(THING, wanted, seen, ())
-    settled = create_or_alter.with_recreate_fallback(THING, target, wanted, seen, found, unsupported=True)
-    assert [(each.name, each.change) for each in settled] == [
+    desired = ThingSpec.model_validate({"name": "X", "body": "b", "comment": "c"})
+    target, observation = THING.target(("X",)), Observation({"comment": "", "version": None, "body": "a"}, OFF, {})
+    diffs = planning.diff_fields(THING, desired, observation, ())
+    resolved = create_or_alter.with_recreate_fallback(THING, target, desired, observation, diffs, unsupported=True)
+    assert [(each.name, each.change) for each in resolved] == [
         ("comment", Change.ALTER),
         ("body", Change.RECREATE),
     ]
 
 
 def test_create_omits_fields_that_only_create_or_alter_accepts() -> None:
-    wanted = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
-    assert planning.build_create(THING, THING.target(("X",)), wanted).text == "CREATE THING \"X\" BODY = 'b'"
+    desired = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
+    assert planning.build_create(THING, THING.target(("X",)), desired).text == "CREATE THING \"X\" BODY = 'b'"
 
 
 PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": "CREATE VIEW V AS SELECT ID FROM T"}
 
-VIEWS = [
+VIEW_CASES = [
     # Case ID, spec, SHOW columns, view columns, expected statement or end of the remedy.
     (
         "another query, with all that the manifest says",
@@ -253,21 +257,21 @@ VIEWS = [
 
 
 @pytest.mark.parametrize(
-    ("spec", "shown", "columns", "expected"), [pytest.param(*case[1:], id=case[0]) for case in VIEWS]
+    ("spec", "show_columns", "columns", "expected"), [pytest.param(*case[1:], id=case[0]) for case in VIEW_CASES]
 )
 def test_changed_query_redefines_view_unless_something_would_be_lost(
-    spec: dict[str, Any], shown: dict[str, Any], columns: Any, expected: str
+    spec: dict[str, Any], show_columns: dict[str, Any], columns: Any, expected: str
 ) -> None:
     view = KINDS["View"]
-    wanted = view.spec.model_validate({"name": "V", "databaseName": "DB", "schemaName": "SC", **spec})
+    desired = view.spec.model_validate({"name": "V", "databaseName": "DB", "schemaName": "SC", **spec})
     details = {} if columns is None else {"columns": tuple(columns)}
-    target, seen = view.target(("DB", "SC", "V")), Observation({**PLAIN, **shown}, {}, details)
-    found = planning.diff_fields(view, wanted, seen, ())
-    settled = create_or_alter.with_recreate_fallback(view, target, wanted, seen, found, unsupported=False)
-    statement = create_or_alter.build_create_or_alter(view, target, wanted, seen, settled)
+    target, observation = view.target(("DB", "SC", "V")), Observation({**PLAIN, **show_columns}, {}, details)
+    diffs = planning.diff_fields(view, desired, observation, ())
+    resolved = create_or_alter.with_recreate_fallback(view, target, desired, observation, diffs, unsupported=False)
+    statement = create_or_alter.build_create_or_alter(view, target, desired, observation, resolved)
     if statement is not None:
         assert statement.text == expected
         parse(statement.text, TYPES)
     else:
-        assert {each.change for each in settled} == {Change.RECREATE}
-        assert [each.message_with_remedy for each in settled if each.message_with_remedy.endswith(expected)]
+        assert {each.change for each in resolved} == {Change.RECREATE}
+        assert [each.message_with_remedy for each in resolved if each.message_with_remedy.endswith(expected)]

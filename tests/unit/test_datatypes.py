@@ -116,7 +116,7 @@ def test_invalid_type_is_rejected_in_spec_but_tolerated_in_output(text: str) -> 
 
 
 @pytest.mark.parametrize(
-    ("desired", "live", "same"),
+    ("desired", "observed", "same"),
     [
         ("INT", "NUMBER(38,0)", True),
         ("STRING", "VARCHAR(16777216)", True),
@@ -137,8 +137,8 @@ def test_invalid_type_is_rejected_in_spec_but_tolerated_in_output(text: str) -> 
         ("INT", "something <else>", False),
     ],
 )
-def test_types_match_if_they_agree_on_specified_attributes(desired: str, live: str, *, same: bool) -> None:
-    assert matches(parse(desired), parse_observed(live)) is same
+def test_types_match_if_they_agree_on_specified_attributes(desired: str, observed: str, *, same: bool) -> None:
+    assert matches(parse(desired), parse_observed(observed)) is same
 
 
 def test_collation_is_parsed_separately_from_type() -> None:
@@ -168,7 +168,7 @@ def test_overloads_differ_by_base_type_and_not_by_length(one: list[str], other: 
 
 
 @pytest.mark.parametrize(
-    ("live", "desired", "wider"),
+    ("observed", "desired", "wider"),
     [
         ("VARCHAR(5)", "VARCHAR(6)", True),
         ("VARCHAR(5)", "STRING", True),
@@ -182,8 +182,8 @@ def test_overloads_differ_by_base_type_and_not_by_length(one: list[str], other: 
         ("VECTOR(INT, 3)", "VECTOR(INT, 4)", False),
     ],
 )
-def test_only_longer_strings_and_higher_precision_widen(live: str, desired: str, *, wider: bool) -> None:
-    assert is_widening(parse_observed(live), parse(desired)) is wider
+def test_only_longer_strings_and_higher_precision_widen(observed: str, desired: str, *, wider: bool) -> None:
+    assert is_widening(parse_observed(observed), parse(desired)) is wider
 
 
 @pytest.mark.parametrize(

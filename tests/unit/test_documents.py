@@ -15,7 +15,7 @@ from freehold.cli.manifests import spec_errors
 from freehold.generate.commands import cli_commands
 from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
 from freehold.kinds.utility.declaration import CustomKind
-from tests.harness.pages import blocks
+from tests.harness.pages import code_blocks
 
 ROOT = Path(__file__).parents[2]
 PAGES = sorted(
@@ -62,28 +62,31 @@ def _manifests(page: Path) -> Iterator[dict[str, Any]]:
 
     An excerpt names its kind in a comment and is merged over the sample of that kind.
     """
-    for text in (*blocks(page, "yaml"), *re.findall(r"<<EOF\n(.*?)^EOF$", page.read_text(), re.MULTILINE | re.DOTALL)):
-        for each in yaml.safe_load_all(text):
-            if "spec" in each and "kind" not in each:
+    for text in (
+        *code_blocks(page, "yaml"),
+        *re.findall(r"<<EOF\n(.*?)^EOF$", page.read_text(), re.MULTILINE | re.DOTALL),
+    ):
+        for document in yaml.safe_load_all(text):
+            if "spec" in document and "kind" not in document:
                 kind = text.splitlines()[0].removeprefix("# ")
                 assert kind in BY_KIND, f"begin the excerpt with a comment that names its kind: {text}"
                 sample = yaml.safe_load((ROOT / f"docs/samples/{kind.lower()}.yaml").read_text())
-                yield sample | {"spec": sample["spec"] | each["spec"]}
-            elif "apiVersion" in each and "freehold" in each["apiVersion"]:
-                yield each
+                yield sample | {"spec": sample["spec"] | document["spec"]}
+            elif "apiVersion" in document and "freehold" in document["apiVersion"]:
+                yield document
 
 
 @pages
 def test_every_freehold_command_and_option_exists(page: Path) -> None:
     text = page.read_text().replace("\\\n", " ")
     for line in re.findall(r"(?:^ *|[$|] |`|bin/)(freehold [a-z][^`|\n]*)", text, re.MULTILINE):
-        found = [
+        matching = [
             each
-            for words, each in COMMANDS.items()
-            if f"{line} ".startswith(f"{words} ") or words.startswith(f"{line} ")
+            for command_name, each in COMMANDS.items()
+            if f"{line} ".startswith(f"{command_name} ") or command_name.startswith(f"{line} ")
         ]
-        assert found, line
-        options = {word for each in found[0].params for word in (*each.opts, *each.secondary_opts)}
+        assert matching, line
+        options = {word for each in matching[0].params for word in (*each.opts, *each.secondary_opts)}
         assert set(re.findall(r" (--?[a-z][a-z-]*)", line)) <= options | {"--help"}, line
 
 
@@ -98,17 +101,17 @@ def test_every_chart_value_exists(page: Path) -> None:
         for key in path.split("."):
             assert key in node.get("properties", {key}), path
             node = node.get("properties", {}).get(key, {})
-    for block in blocks(page, "yaml"):
-        given = next(yaml.safe_load_all(block))
-        if block.startswith("# values.yaml") or (isinstance(given, dict) and given.keys() & VALUES["properties"]):
-            _check_values(given, VALUES)
+    for block in code_blocks(page, "yaml"):
+        values = next(yaml.safe_load_all(block))
+        if block.startswith("# values.yaml") or (isinstance(values, dict) and values.keys() & VALUES["properties"]):
+            _check_values(values, VALUES)
 
 
-def _check_values(given: Any, schema: dict[str, Any]) -> None:
-    assert given in schema.get("enum", [given])
+def _check_values(values: Any, schema: dict[str, Any]) -> None:
+    assert values in schema.get("enum", [values])
     if "properties" in schema:
-        assert given.keys() <= schema["properties"].keys()
-        for key, value in given.items():
+        assert values.keys() <= schema["properties"].keys()
+        for key, value in values.items():
             _check_values(value, schema["properties"][key])
 
 

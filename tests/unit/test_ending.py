@@ -37,14 +37,14 @@ os.execv(sys.executable, sys.argv)
 """
 
 
-@pytest.mark.parametrize("told", [signal.SIGTERM, signal.SIGINT])
-def test_signal_stops_child_processes_even_in_background_job(told: signal.Signals) -> None:
+@pytest.mark.parametrize("signal_number", [signal.SIGTERM, signal.SIGINT])
+def test_signal_stops_child_processes_even_in_background_job(signal_number: signal.Signals) -> None:
     arguments = [sys.executable, "-c", BACKGROUND, "-c", RUN]
     environment = {**os.environ, "PYTHONPATH": ":".join(sys.path)}
     with subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True, env=environment) as run:
         assert run.stdout is not None
         child = int(run.stdout.readline())
-        run.send_signal(told)
+        run.send_signal(signal_number)
         assert run.wait(60) == 3
     with pytest.raises(ProcessLookupError):
         os.kill(child, 0)

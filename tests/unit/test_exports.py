@@ -16,7 +16,7 @@ from freehold.kinds.utility.declaration import KUBERNETES_ACCOUNT_KEY
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
 from freehold.kube.objects import Key
 
-HERE = Key("FieldExport", "n", "export")
+EXPORT_KEY = Key("FieldExport", "n", "export")
 
 
 class LoginSpec(SnowflakeSpec):
@@ -32,7 +32,7 @@ WAREHOUSE = KINDS["Warehouse"]
 
 
 @pytest.mark.parametrize(
-    ("path", "found"),
+    ("path", "expected"),
     [
         (".status.showOutput.url", ".status.showOutput.url"),
         (".status.showOutput.url.inside", ".status.showOutput.url"),
@@ -47,8 +47,8 @@ WAREHOUSE = KINDS["Warehouse"]
         (".status.fullyQualifiedName", None),
     ],
 )
-def test_parents_and_children_of_sensitive_path_are_sensitive(path: str, found: str | None) -> None:
-    assert exports.find_sensitive_field(LOGIN, exports.parse_status_path(path)) == found
+def test_parents_and_children_of_sensitive_path_are_sensitive(path: str, expected: str | None) -> None:
+    assert exports.find_sensitive_field(LOGIN, exports.parse_status_path(path)) == expected
 
 
 def test_secret_field_group_is_reported_as_one_path() -> None:
@@ -116,22 +116,22 @@ def test_sensitive_field_is_exported_only_to_secret(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr("freehold.kinds.utility.fieldexport.KINDS", {"Login": LOGIN})
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "Secret")) == ()
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
-    (fault,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "ConfigMap"))
-    assert fault == ("spec.from.path: .status.showOutput.url of a Login is sensitive: set spec.to.kind to Secret")
-    (fault,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput", "ConfigMap"))
-    assert "shows .status.showOutput.email, which is sensitive" in fault
-    (fault,) = FIELD_EXPORT.validate(_spec("SQLStatement", ".status.x", "Secret"))
-    assert "this release has no kind SQLStatement" in fault
+    (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "ConfigMap"))
+    assert error == ("spec.from.path: .status.showOutput.url of a Login is sensitive: set spec.to.kind to Secret")
+    (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput", "ConfigMap"))
+    assert "shows .status.showOutput.email, which is sensitive" in error
+    (error,) = FIELD_EXPORT.validate(_spec("SQLStatement", ".status.x", "Secret"))
+    assert "this release has no kind SQLStatement" in error
 
 
 def test_claim_identity_is_target_key_regardless_of_source() -> None:
     one, other = _spec("Warehouse", ".status.account", "ConfigMap"), _spec("Database", ".status.account", "ConfigMap")
-    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY) == FIELD_EXPORT.claims(
-        other, HERE, KUBERNETES_ACCOUNT_KEY
+    assert FIELD_EXPORT.claims(one, EXPORT_KEY, KUBERNETES_ACCOUNT_KEY) == FIELD_EXPORT.claims(
+        other, EXPORT_KEY, KUBERNETES_ACCOUNT_KEY
     )
-    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY) != FIELD_EXPORT.claims(
-        one, replace(HERE, namespace="m"), KUBERNETES_ACCOUNT_KEY
+    assert FIELD_EXPORT.claims(one, EXPORT_KEY, KUBERNETES_ACCOUNT_KEY) != FIELD_EXPORT.claims(
+        one, replace(EXPORT_KEY, namespace="m"), KUBERNETES_ACCOUNT_KEY
     )
-    (secret,) = FIELD_EXPORT.claims(_spec("Warehouse", ".status.account", "Secret"), HERE, KUBERNETES_ACCOUNT_KEY)
+    (secret,) = FIELD_EXPORT.claims(_spec("Warehouse", ".status.account", "Secret"), EXPORT_KEY, KUBERNETES_ACCOUNT_KEY)
     assert secret.fqn == 'KEY "k" OF SECRET "n"."y"'
-    assert secret not in FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY)
+    assert secret not in FIELD_EXPORT.claims(one, EXPORT_KEY, KUBERNETES_ACCOUNT_KEY)

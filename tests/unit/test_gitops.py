@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from tests.harness.health import argo, kstatus
+from tests.harness.health import argo_health, kstatus
 
 
-def told(**conditions: str) -> list[dict[str, Any]]:
+def build_conditions(**conditions: str) -> list[dict[str, Any]]:
     return [{"type": type_, "status": status, "message": f"{type_} says"} for type_, status in conditions.items()]
 
 
@@ -19,9 +19,9 @@ def resource(conditions: list[dict[str, Any]], observed: int = 2, **parts: Any) 
     return {"metadata": metadata, "spec": {"name": "X", **parts}, "status": status}
 
 
-READY = told(Ready="True", Synced="True")
-FAILED = told(Ready="False", Synced="False", Stalled="True")
-GOING = {"deletionTimestamp": "2026-11-30T12:00:00Z"}
+READY = build_conditions(Ready="True", Synced="True")
+FAILED = build_conditions(Ready="False", Synced="False", Stalled="True")
+DELETING = {"deletionTimestamp": "2026-11-30T12:00:00Z"}
 
 STATES = [
     # Case ID, resource, kstatus, Argo CD health, Argo CD message.
@@ -29,21 +29,27 @@ STATES = [
     ("ready", resource(READY), "Current", "Healthy", "Ready says"),
     ("changed", resource(READY, observed=1), "InProgress", "Progressing", "not looked at yet"),
     ("changed after a failure", resource(FAILED, observed=1), "InProgress", "Progressing", "not looked at yet"),
-    ("waiting", resource(told(Ready="False", Synced="False")), "InProgress", "Progressing", "Ready says"),
-    ("outage", resource(told(Ready="True", Synced="False")), "Current", "Healthy", "Ready says"),
-    ("drifted", resource([*READY, *told(DriftDetected="True")]), "Current", "Healthy", "DriftDetected says"),
+    ("waiting", resource(build_conditions(Ready="False", Synced="False")), "InProgress", "Progressing", "Ready says"),
+    ("outage", resource(build_conditions(Ready="True", Synced="False")), "Current", "Healthy", "Ready says"),
+    (
+        "drifted",
+        resource([*READY, *build_conditions(DriftDetected="True")]),
+        "Current",
+        "Healthy",
+        "DriftDetected says",
+    ),
     ("failed", resource(FAILED), "Failed", "Degraded", "Stalled says"),
     (
         "paused",
-        resource(told(Ready="True", Synced="False"), paused=True),
+        resource(build_conditions(Ready="True", Synced="False"), paused=True),
         "Current",
         "Suspended",
         "spec.paused is true",
     ),
-    ("going", resource(READY, metadata=GOING), "Terminating", "Progressing", "being deleted"),
+    ("going", resource(READY, metadata=DELETING), "Terminating", "Progressing", "being deleted"),
     (
         "not going",
-        resource([*FAILED, *told(DeleteBlocked="True")], metadata=GOING),
+        resource([*FAILED, *build_conditions(DeleteBlocked="True")], metadata=DELETING),
         "Terminating",
         "Progressing",
         "DeleteBlocked says",
@@ -56,6 +62,6 @@ def test_kstatus_distinguishes_in_progress_from_failed(state: dict[str, Any], ex
     assert kstatus(state) == expected
 
 
-@pytest.mark.parametrize(("state", "health", "says"), [pytest.param(row[1], *row[3:], id=row[0]) for row in STATES])
-def test_argo_cd_check_reports_health_and_message(state: dict[str, Any], health: str, says: str) -> None:
-    assert argo(state) == (health, says)
+@pytest.mark.parametrize(("state", "health", "message"), [pytest.param(row[1], *row[3:], id=row[0]) for row in STATES])
+def test_argo_cd_check_reports_health_and_message(state: dict[str, Any], health: str, message: str) -> None:
+    assert argo_health(state) == (health, message)

@@ -71,14 +71,14 @@ ENTRIES = [
 ]
 
 
-@pytest.mark.parametrize(("entry", "allowed", "refused"), ENTRIES)
-def test_entry_allows_domain_or_host_with_optional_port(entry: str, allowed: list[str], refused: list[str]) -> None:
-    def may(address: str) -> bool:
+@pytest.mark.parametrize(("entry", "allowed", "denied"), ENTRIES)
+def test_entry_allows_domain_or_host_with_optional_port(entry: str, allowed: list[str], denied: list[str]) -> None:
+    def is_allowed(address: str) -> bool:
         host, _, port = address.rpartition(":")
         return hosts.check_host(host, int(port), [entry]) is None
 
-    assert [each for each in allowed if not may(each)] == []
-    assert [each for each in refused if may(each)] == []
+    assert [each for each in allowed if not is_allowed(each)] == []
+    assert [each for each in denied if is_allowed(each)] == []
 
 
 @pytest.mark.parametrize(("entry", "allowed"), [(entry, allowed) for entry, allowed, _ in ENTRIES])
@@ -92,7 +92,7 @@ def test_whitespace_around_entry_is_ignored() -> None:
 
 
 def test_denial_names_host_and_remedy() -> None:
-    refusal = hosts.check_host("evil.example", 443, hosts.SNOWFLAKE_HOSTS)
-    assert refusal is not None
-    assert "evil.example:443" in refusal
-    assert "allowedHosts" in refusal
+    denial = hosts.check_host("evil.example", 443, hosts.SNOWFLAKE_HOSTS)
+    assert denial is not None
+    assert "evil.example:443" in denial
+    assert "allowedHosts" in denial

@@ -26,19 +26,19 @@ KEYWORDS = st.sampled_from(
 
 
 @st.composite
-def slots(draw: st.DrawFn) -> Binding:
+def bindings(draw: st.DrawFn) -> Binding:
     """Generate a binding of alternating keywords and names that may end in either."""
-    phrase: list[str | Name] = []
+    tokens: list[str | Name] = []
     for _ in range(draw(st.integers(1, 3))):
-        phrase += [draw(KEYWORDS), draw(QUALIFIED)]
-    return Binding(tuple(phrase[: len(phrase) - draw(st.integers(0, 1))]))
+        tokens += [draw(KEYWORDS), draw(QUALIFIED)]
+    return Binding(tuple(tokens[: len(tokens) - draw(st.integers(0, 1))]))
 
 
 IDENTITIES = st.builds(
     Identity,
     account=st.sampled_from(["AWS_EU_CENTRAL_1.AB12345", "AZURE_WESTEUROPE.AB12345"]),
     namespace_class=st.sampled_from(["DATABASE", "SCHEMA", "TABLE", "FUNCTION", "GRANT"]),
-    name=QUALIFIED | slots(),
+    name=QUALIFIED | bindings(),
 )
 
 
@@ -141,13 +141,13 @@ def test_functions_differ_from_names_with_parentheses(fqn: str) -> None:
     assert Identity.parse("A.B", "FUNCTION", fqn).fqn == fqn
 
 
-@pytest.mark.parametrize(("name", "must"), [("ORDERS", False), ("_A$1", False), ("orders", True), ("A B", True)])
-def test_name_that_is_not_a_plain_uppercase_identifier_needs_quotes(name: str, *, must: bool) -> None:
-    assert needs_quotes(name) is must
+@pytest.mark.parametrize(("name", "expected"), [("ORDERS", False), ("_A$1", False), ("orders", True), ("A B", True)])
+def test_name_that_is_not_a_plain_uppercase_identifier_needs_quotes(name: str, *, expected: bool) -> None:
+    assert needs_quotes(name) is expected
 
 
 @pytest.mark.parametrize(
-    "phrase",
+    "tokens",
     [
         (),
         (Name(("D",)),),
@@ -160,9 +160,9 @@ def test_name_that_is_not_a_plain_uppercase_identifier_needs_quotes(name: str, *
         ("",),
     ],
 )
-def test_binding_that_would_not_round_trip_is_rejected(phrase: tuple[str | Name, ...]) -> None:
+def test_binding_that_would_not_round_trip_is_rejected(tokens: tuple[str | Name, ...]) -> None:
     with pytest.raises(InvalidName):
-        Binding(phrase)
+        Binding(tokens)
 
 
 @pytest.mark.parametrize(

@@ -18,50 +18,54 @@ from freehold.kube.objects import Key
 from freehold.login_policy import LoginPolicy
 from freehold.role_script import AbsenceProof
 from freehold_devstack.snowflake.seed import Seed, SeedAccount
-from tests.chaos.samples import sample
-from tests.harness.rig import Rig
+from tests.chaos.samples import load_sample
+from tests.harness.rig import ReconcilerRig
 from tests.integration.controllers.conftest import SEED
 
-SAMPLES = deepcopy([sample(kind.name) for kind in KINDS.values() if not kind.created_by])
+SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if not kind.created_by])
 # Assign to a role that Freehold's role can see with every `--absence` option.
 next(each for each in SAMPLES if each["kind"] == "AccountRoleAssignment")["spec"]["toRole"] = "DATA_STEWARD"
-READ = {"Database", "Table", "Task", "Warehouse"}
-ALTERED = {*READ, "MaskingPolicy", "Share", "User"}
+READABLE = {"Database", "Table", "Task", "Warehouse"}
+ALTERED = {*READABLE, "MaskingPolicy", "Share", "User"}
 """Kinds that the plan alters. Only those in `READABLE` are visible to a read-only role."""
 
 
-def account(absence: AbsenceProof) -> Rig:
+def account(absence: AbsenceProof) -> ReconcilerRig:
     """Return an account in which the role script was run, with the other accounts that some samples depend on."""
     granted = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, "R", absence) if not line.startswith("--")]
     statements = ["CREATE WAREHOUSE READING", *script, "CREATE ROLE DATA_STEWARD", "GRANT ROLE DATA_STEWARD TO ROLE R"]
-    rig = Rig(statements, SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
+    rig = ReconcilerRig(statements, SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
     rig.warehouse = "READING"
     return rig
 
 
-async def stuck(rig: Rig, keys: Sequence[Key]) -> dict[str, str]:
+async def unsettled(rig: ReconcilerRig, keys: Sequence[Key]) -> dict[str, str]:
     """Reconcile until no more resources become synced or deleted. Return the problem of each remaining one, by kind."""
-    await rig.work(*keys)
-    left = [key for key in keys if rig.stored(key) and rig.trouble(key)]
-    return await stuck(rig, left) if len(left) < len(keys) else {key.kind: rig.trouble(key) for key in left}
+    await rig.reconcile(*keys)
+    remaining = [key for key in keys if rig.stored(key) and rig.sync_error(key)]
+    return (
+        await unsettled(rig, remaining)
+        if len(remaining) < len(keys)
+        else {key.kind: rig.sync_error(key) for key in remaining}
+    )
 
 
-async def furnish(rig: Rig, **annotations: str) -> list[Key]:
+async def apply_samples(rig: ReconcilerRig, **annotations: str) -> list[Key]:
     keys = [
         rig.apply(each["kind"], each["metadata"]["name"], each["spec"], annotations=annotations) for each in SAMPLES
     ]
-    assert not await stuck(rig, keys)
+    assert not await unsettled(rig, keys)
     return keys
 
 
 @pytest.mark.parametrize("absence", AbsenceProof)
 async def test_script_suffices_from_first_create_to_last_drop(absence: AbsenceProof) -> None:
     rig = account(absence)
-    keys = await furnish(rig, **({"freehold.dev/force-destroy": "true"} if absence is AbsenceProof.NONE else {}))
-    assert not await rig.work(*keys)
-    for slots in (True, False):
-        assert not await stuck(rig, [rig.delete(key) for key in keys if bool(KINDS[key.kind].slots) is slots])
+    keys = await apply_samples(rig, **({"freehold.dev/force-destroy": "true"} if absence is AbsenceProof.NONE else {}))
+    assert not await rig.reconcile(*keys)
+    for is_binding in (True, False):
+        assert not await unsettled(rig, [rig.delete(key) for key in keys if bool(KINDS[key.kind].slots) is is_binding])
     assert not rig.claims
 
 
@@ -70,10 +74,10 @@ async def test_each_absence_option_has_documented_limitations(absence: AbsencePr
     rig = account(absence)
     ours = [rig.apply(kind, "x", {"name": "X"}) for kind in ("Database", "Warehouse")]
     grant = {"accountRole": "DATA_STEWARD", "privileges": ["CREATE ROLE"], "onAccount": True}
-    assert not await stuck(rig, ours)
+    assert not await unsettled(rig, ours)
     rig.sql("DROP WAREHOUSE X")
-    left = await stuck(rig, [*map(rig.delete, ours), rig.apply("GrantPrivilegesToAccountRole", "x", grant)])
-    assert [each.partition(":")[0] for each in left.values()] == {
+    remaining = await unsettled(rig, [*map(rig.delete, ours), rig.apply("GrantPrivilegesToAccountRole", "x", grant)])
+    assert [each.partition(":")[0] for each in remaining.values()] == {
         AbsenceProof.MANAGE_GRANTS: [],
         AbsenceProof.RESOLVE_ALL: ["GrantNotExecuted"],
         AbsenceProof.NONE: ["DeleteBlocked", "NotVisible", "GrantNotExecuted"],
@@ -81,18 +85,20 @@ async def test_each_absence_option_has_documented_limitations(absence: AbsencePr
 
 
 @pytest.fixture
-async def rig(monkeypatch: pytest.MonkeyPatch) -> Rig:
+async def rig(monkeypatch: pytest.MonkeyPatch) -> ReconcilerRig:
     """An account with all samples, for planning. Any write fails the test."""
     rig = account(AbsenceProof.RESOLVE_ALL)
-    await furnish(rig)
+    await apply_samples(rig)
     monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
-    rig.before = pytest.fail
+    rig.before_write = pytest.fail
     return rig
 
 
-async def test_read_only_role_plans_same_changes_as_freehold_role(rig: Rig, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_read_only_role_plans_same_changes_as_freehold_role(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
     manifests = [
         {
             **each,
@@ -114,16 +120,16 @@ async def test_read_only_role_plans_same_changes_as_freehold_role(rig: Rig, monk
         rig.sql(statement)
     rig.role = "PLAN_READER"
     monkeypatch.setenv("SNOWFLAKE_ROLE", rig.role)
-    read = await plan()
-    for entries in (own, read):
+    read_only = await plan()
+    for entries in (own, read_only):
         assert {
             kind: each.action for kind, each in entries.items() if each.action is not PlanAction.NONE
         } == dict.fromkeys(ALTERED, PlanAction.ALTER), [each.reason for each in entries.values() if each.reason]
-    assert [read[kind].statements for kind in READ] == [own[kind].statements for kind in READ]
-    assert {read[kind].reason for kind in ALTERED - READ} == {"the manifest changes comment"}
+    assert [read_only[kind].statements for kind in READABLE] == [own[kind].statements for kind in READABLE]
+    assert {read_only[kind].reason for kind in ALTERED - READABLE} == {"the manifest changes comment"}
 
 
-async def test_plan_lists_expanded_bulk_grants_and_all_drop_statements(rig: Rig) -> None:
+async def test_plan_lists_expanded_bulk_grants_and_all_drop_statements(rig: ReconcilerRig) -> None:
     rig.sql("ALTER TASK SALES.RAW.NIGHTLY_LOAD RESUME", "R")
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "SALES"}}
     spec = {"accountRole": "ANALYST", "privileges": ["TRUNCATE"], "onSchemaObject": on}
@@ -131,6 +137,6 @@ async def test_plan_lists_expanded_bulk_grants_and_all_drop_statements(rig: Rig)
     entries = await session.plan_snowflake(
         rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=True, selector=None
     )
-    told = {each.statements for each in entries}
-    assert ('GRANT TRUNCATE ON TABLE "SALES"."RAW"."ORDERS" TO ROLE "ANALYST"',) in told
-    assert ('ALTER TASK "SALES"."RAW"."NIGHTLY_LOAD" SUSPEND', 'DROP TASK "SALES"."RAW"."NIGHTLY_LOAD"') in told
+    statements = {each.statements for each in entries}
+    assert ('GRANT TRUNCATE ON TABLE "SALES"."RAW"."ORDERS" TO ROLE "ANALYST"',) in statements
+    assert ('ALTER TASK "SALES"."RAW"."NIGHTLY_LOAD" SUSPEND', 'DROP TASK "SALES"."RAW"."NIGHTLY_LOAD"') in statements

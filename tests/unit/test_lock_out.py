@@ -16,7 +16,7 @@ from freehold.lifecycle import lock_out
 from freehold.observation import Observation
 from freehold_controllers.reconciler.provider import VerifiedLogin
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import SETTINGS, Fuse, World
+from tests.unit.reconciler.world import SETTINGS, CrashPoint, ReconcilerEnv
 
 USER = KINDS["User"]
 TARGET = USER.target(("W",))
@@ -34,7 +34,7 @@ ROW = {"name": "W", "disabled": "false", "login_name": "W", "comment": "", "type
 
 
 @pytest.mark.parametrize(
-    ("wanted", "user", "key", "locks"),
+    ("fields", "user", "key", "locks"),
     [
         ({"disabled": True}, "W", None, True),
         ({"disabled": True}, "OTHER", None, False),
@@ -52,12 +52,12 @@ ROW = {"name": "W", "disabled": "false", "login_name": "W", "comment": "", "type
     ],
 )
 def test_update_that_locks_out_login_user_is_blocked(
-    wanted: dict[str, Any], user: str, key: str | None, locks: bool
+    fields: dict[str, Any], user: str, key: str | None, locks: bool
 ) -> None:
-    spec = USER.spec.model_validate({"name": "W", **wanted})
+    spec = USER.spec.model_validate({"name": "W", **fields})
     rows = tuple({"property": name, "value": value} for name, value in DESCRIBED.items())
-    seen = Observation(ROW, {}, dict.fromkeys(planning.required_detail_queries(USER, spec, ()), rows))
-    differences = planning.diff_fields(USER, spec, seen, ())
+    observation = Observation(ROW, {}, dict.fromkeys(planning.required_detail_queries(USER, spec, ()), rows))
+    differences = planning.diff_fields(USER, spec, observation, ())
     assert differences
     assert (lock_out.check_update_lockout(USER, TARGET, differences, user, key) is not None) is locks
 
@@ -70,7 +70,7 @@ def test_drop_is_blocked_only_for_login_user() -> None:
 
 @pytest.mark.parametrize("read_only", [False, True])
 async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.MonkeyPatch, read_only: bool) -> None:
-    world = World(Fuse(0, done=False), "User")
+    world = ReconcilerEnv(CrashPoint(0, done=False), "User")
     await world.settle()
     world.snowflake.rows["W"] |= {"disabled": "false"}
     sent = list(world.snowflake.texts)
@@ -82,7 +82,7 @@ async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.Mon
     world.read_only = read_only
     world.edit(disabled=True)
     with suppress(RetryableError):
-        await world.process()(world.key)
+        await world.new_reconciler()(world.key)
     assert world.reason == "DestructiveChange"
     assert "would lock itself out" in world.message
     assert world.snowflake.texts == sent

@@ -18,7 +18,7 @@ def spec(**fields: Any) -> ProviderConfigSpec:
     return ProviderConfigSpec.model_validate({"account": "ACME-MAIN", "authenticationType": "KeyPair", **fields})
 
 
-def asking(url: str) -> dict[str, Any]:
+def oauth_fields(url: str) -> dict[str, Any]:
     reference = {"name": "snowflake", "key": "client_secret"}
     return {"oauth": {"clientId": "freehold", "clientSecretRef": reference, "tokenRequestURL": url}}
 
@@ -30,9 +30,9 @@ def asking(url: str) -> dict[str, Any]:
         {"region": "eu-central-1"},
         {"host": "x.privatelink.snowflakecomputing.com"},
         {"proxy": {"host": "proxy.example.com", "port": 3128}},
-        asking("https://idp.example.com"),
-        asking("https://IDP.example.com:8443/oauth2/token?p=policy"),
-        asking("https://acme-main.snowflakecomputing.com/oauth/token-request"),
+        oauth_fields("https://idp.example.com"),
+        oauth_fields("https://IDP.example.com:8443/oauth2/token?p=policy"),
+        oauth_fields("https://acme-main.snowflakecomputing.com/oauth/token-request"),
     ],
 )
 def test_allowed_hosts_are_accepted(fields: dict[str, Any]) -> None:
@@ -40,22 +40,22 @@ def test_allowed_hosts_are_accepted(fields: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("fields", "told"),
+    ("fields", "expected"),
     [
         ({"host": "evil.example"}, "spec.host: host evil.example:443"),
         ({"account": "evil.example/"}, "spec.account: 'evil.example/.snowflakecomputing.com' is no host name"),
         ({"region": "x.evil.example#"}, "spec.account: "),
         ({"proxy": {"host": "evil.example", "port": 3128}}, "spec.proxy.host: host evil.example:3128"),
         ({"proxy": {"host": "proxy.example.com", "port": 80}}, "spec.proxy.host: host proxy.example.com:80"),
-        (asking("https://evil.example/token"), "spec.oauth.tokenRequestURL: host evil.example:443"),
+        (oauth_fields("https://evil.example/token"), "spec.oauth.tokenRequestURL: host evil.example:443"),
     ],
 )
-def test_other_hosts_are_denied(fields: dict[str, Any], told: str) -> None:
+def test_other_hosts_are_denied(fields: dict[str, Any], expected: str) -> None:
     forbidden = login_policy.check_login(POLICY, "team", spec(**fields))
 
     assert forbidden is not None
     assert forbidden.reason == "HostNotAllowed"
-    assert forbidden.message.startswith(told)
+    assert forbidden.message.startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_other_hosts_are_denied(fields: dict[str, Any], told: str) -> None:
     ],
 )
 def test_url_with_ambiguous_host_is_denied(url: str) -> None:
-    forbidden = login_policy.check_login(POLICY, "team", spec(**asking(url)))
+    forbidden = login_policy.check_login(POLICY, "team", spec(**oauth_fields(url)))
 
     assert forbidden is not None
     assert forbidden.reason == "HostNotAllowed"

@@ -17,8 +17,8 @@ from tests.harness import declarations
 OWN, OTHER = "platform", "team-a"
 
 
-def reason(
-    lists: dict[str, Any],
+def denial_reason(
+    allowlists: dict[str, Any],
     kind: str = "Schema",
     *parts: str,
     namespace: str = OWN,
@@ -26,7 +26,7 @@ def reason(
     role: str | None = None,
 ) -> str | None:
     """Return the denial reason from a ProviderConfig in the namespace `platform` with the role LOADER, or None."""
-    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **lists})
+    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **allowlists})
     usage = AccessRequest(KINDS[kind], namespace, labels or {}, (Name(parts or ("DB", "S")),), role)
     denied = check_access(provider, (OWN, "default"), usage)
     return denied.reason if denied else None
@@ -34,11 +34,11 @@ def reason(
 
 @pytest.mark.parametrize("allowed", [None, [], [OTHER]])
 def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> None:
-    assert reason({"allowedNamespaces": allowed}) is None
+    assert denial_reason({"allowedNamespaces": allowed}) is None
 
 
 @pytest.mark.parametrize(
-    ("lists", "labels", "may"),
+    ("allowlists", "labels", "permitted"),
     [
         ({}, {}, False),
         ({"allowedNamespaces": []}, {}, False),
@@ -53,15 +53,15 @@ def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> Non
     ],
 )
 def test_other_namespaces_must_be_listed_or_selected(
-    lists: dict[str, Any], labels: dict[str, str], *, may: bool
+    allowlists: dict[str, Any], labels: dict[str, str], *, permitted: bool
 ) -> None:
-    assert (reason(lists, namespace=OTHER, labels=labels) is None) is may
-    if not may:
-        assert reason(lists, namespace=OTHER, labels=labels) == "NamespaceNotAllowed"
+    assert (denial_reason(allowlists, namespace=OTHER, labels=labels) is None) is permitted
+    if not permitted:
+        assert denial_reason(allowlists, namespace=OTHER, labels=labels) == "NamespaceNotAllowed"
 
 
 @pytest.mark.parametrize(
-    ("operator", "values", "value", "holds"),
+    ("operator", "values", "value", "matches"),
     [
         ("In", ["a", "b"], "a", True),
         ("In", ["a", "b"], "c", False),
@@ -76,12 +76,12 @@ def test_other_namespaces_must_be_listed_or_selected(
     ],
 )
 def test_selector_requirements_match_as_in_kubernetes(
-    operator: str, values: list[str] | None, value: str | None, *, holds: bool
+    operator: str, values: list[str] | None, value: str | None, *, matches: bool
 ) -> None:
     requirement = {"key": "tenant", "operator": operator, "values": values}
     labels = {} if value is None else {"tenant": value}
     selector = {"allowedNamespaceSelector": {"matchExpressions": [requirement]}}
-    assert (reason(selector, namespace=OTHER, labels=labels) is None) is holds
+    assert (denial_reason(selector, namespace=OTHER, labels=labels) is None) is matches
 
 
 @pytest.mark.parametrize(
@@ -100,8 +100,8 @@ def test_selector_requirements_match_as_in_kubernetes(
 def test_references_are_limited_to_own_and_listed_namespaces(
     allowed: list[str] | None, namespace: str | None, expected: str | None
 ) -> None:
-    facts = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"], "allowedRefNamespaces": allowed}
-    provider = ProviderConfigSpec.model_validate(facts)
+    fields = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"], "allowedRefNamespaces": allowed}
+    provider = ProviderConfigSpec.model_validate(fields)
     kind = KINDS["Schema"]
     spec = kind.spec.model_validate({"name": "S", "databaseRef": {"name": "db", "namespace": namespace}})
     denied = check_access(provider, (OWN, "default"), AccessRequest.from_spec(kind, OTHER, {}, spec))
@@ -110,7 +110,7 @@ def test_references_are_limited_to_own_and_listed_namespaces(
 
 
 @pytest.mark.parametrize(
-    ("lists", "kind", "parts", "expected"),
+    ("allowlists", "kind", "parts", "expected"),
     [
         ({"allowedKinds": ["Schema"]}, "Schema", ("DB", "S"), None),
         ({"allowedKinds": ["Schema"]}, "Warehouse", ("WH",), "KindNotAllowed"),
@@ -134,9 +134,9 @@ def test_references_are_limited_to_own_and_listed_namespaces(
     ],
 )
 def test_kind_database_and_schema_allowlists_match_exact_names(
-    lists: dict[str, Any], kind: str, parts: tuple[str, ...], expected: str | None
+    allowlists: dict[str, Any], kind: str, parts: tuple[str, ...], expected: str | None
 ) -> None:
-    assert reason(lists, kind, *parts) == expected
+    assert denial_reason(allowlists, kind, *parts) == expected
 
 
 @pytest.mark.parametrize(
@@ -155,7 +155,7 @@ def test_kind_database_and_schema_allowlists_match_exact_names(
 def test_roles_other_than_provider_role_must_be_listed(
     allowed: list[str] | None, role: str | None, expected: str | None
 ) -> None:
-    assert reason({"allowedRoles": allowed}, role=role) == expected
+    assert denial_reason({"allowedRoles": allowed}, role=role) == expected
 
 
 def test_denial_names_subject_and_provider_but_not_allowlist_entries() -> None:
@@ -171,12 +171,14 @@ def test_denial_names_subject_and_provider_but_not_allowlist_entries() -> None:
     assert "secret-team" not in denied.message
 
 
-def verdict(
-    slot: Binding, lists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
+def binding_denial(
+    binding: Binding, allowlists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
 ) -> AccessDenial | None:
     """Return the denial for a resource that manages the binding, or None."""
-    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **(lists or {})})
-    usage = AccessRequest(declarations.GRANT, namespace, {}, (slot,), None)
+    provider = ProviderConfigSpec.model_validate(
+        {"authenticationType": "KeyPair", "role": "LOADER", **(allowlists or {})}
+    )
+    usage = AccessRequest(declarations.GRANT, namespace, {}, (binding,), None)
     return check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
 
 
@@ -184,7 +186,7 @@ TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
 
 
 @pytest.mark.parametrize(
-    ("slot", "database", "schema"),
+    ("binding", "database", "schema"),
     [
         (grant("SELECT", TABLE, ROLE), "DB", "S"),
         (grant("USAGE", object_part("SCHEMA", "DB", "S"), ROLE), "DB", "S"),
@@ -200,10 +202,12 @@ TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
         (attachment("NETWORK POLICY", object_part("USER", "DB")), None, None),
     ],
 )
-def test_binding_requires_allowed_database_and_schema(slot: Binding, database: str | None, schema: str | None) -> None:
-    assert verdict(slot, {"allowedDatabases": ["DB"], "allowedSchemas": ["DB.S"]}) is None
+def test_binding_requires_allowed_database_and_schema(
+    binding: Binding, database: str | None, schema: str | None
+) -> None:
+    assert binding_denial(binding, {"allowedDatabases": ["DB"], "allowedSchemas": ["DB.S"]}) is None
     for field, container in (("allowedDatabases", database), ("allowedSchemas", schema)):
-        denied = verdict(slot, {field: ["ELSEWHERE"]})
+        denied = binding_denial(binding, {field: ["ELSEWHERE"]})
         assert (denied.field if denied else None) == (field if container else None)
 
 
@@ -211,7 +215,7 @@ LOADER = object_part("ROLE", "LOADER")
 
 
 @pytest.mark.parametrize(
-    "slot",
+    "binding",
     [
         assignment(LOADER, object_part("USER", "MALLORY")),
         assignment(LOADER, object_part("USER", "FREEHOLD")),
@@ -219,18 +223,18 @@ LOADER = object_part("ROLE", "LOADER")
         grant("RESOLVE ALL", ACCOUNT, LOADER),
     ],
 )
-def test_tenants_cannot_grant_or_grant_to_provider_role_unless_listed(slot: Binding) -> None:
+def test_tenants_cannot_grant_or_grant_to_provider_role_unless_listed(binding: Binding) -> None:
     shared: dict[str, Any] = {"allowedNamespaces": [OTHER]}
-    denied = verdict(slot, shared, namespace=OTHER)
+    denied = binding_denial(binding, shared, namespace=OTHER)
     assert denied is not None
     assert denied.reason == "RoleNotAllowed"
-    assert verdict(slot, {**shared, "allowedRoles": ["X"]}, namespace=OTHER) is not None
-    assert verdict(slot, {**shared, "allowedRoles": ["LOADER", "X"]}, namespace=OTHER) is None
-    assert verdict(slot) is None
+    assert binding_denial(binding, {**shared, "allowedRoles": ["X"]}, namespace=OTHER) is not None
+    assert binding_denial(binding, {**shared, "allowedRoles": ["LOADER", "X"]}, namespace=OTHER) is None
+    assert binding_denial(binding) is None
 
 
 @pytest.mark.parametrize(
-    "slot",
+    "binding",
     [
         assignment(ROLE, object_part("USER", "U")),
         assignment(ROLE, LOADER),
@@ -243,46 +247,46 @@ def test_tenants_cannot_grant_or_grant_to_provider_role_unless_listed(slot: Bind
         tag_value(("DB", "S", "G"), ROLE),
     ],
 )
-def test_roles_in_bindings_must_be_listed_if_allowlist_is_set(slot: Binding) -> None:
-    assert verdict(slot) is None
-    assert verdict(slot, {"allowedRoles": []}) is None
+def test_roles_in_bindings_must_be_listed_if_allowlist_is_set(binding: Binding) -> None:
+    assert binding_denial(binding) is None
+    assert binding_denial(binding, {"allowedRoles": []}) is None
     for listed in (["R"], ["*"], ["X", "R"]):
-        assert verdict(slot, {"allowedRoles": listed}) is None
+        assert binding_denial(binding, {"allowedRoles": listed}) is None
     for listed in (["X"], ["r"], ["LOADER"]):
-        denied = verdict(slot, {"allowedRoles": listed})
+        denied = binding_denial(binding, {"allowedRoles": listed})
         assert denied is not None
         assert (denied.reason, denied.field) == ("RoleNotAllowed", "allowedRoles")
         assert 'role "R"' in denied.message
 
 
 def test_binding_without_account_role_ignores_role_allowlist() -> None:
-    for slot in (
+    for binding in (
         assignment(object_part("DATABASE ROLE", "DB", "R"), object_part("DATABASE ROLE", "DB", "B")),
         grant("SELECT", TABLE, object_part("SHARE", "R")),
         grant("USAGE", object_part("WAREHOUSE", "R"), object_part("DATABASE ROLE", "DB", "R")),
     ):
-        assert verdict(slot, {"allowedRoles": ["X"]}) is None
+        assert binding_denial(binding, {"allowedRoles": ["X"]}) is None
 
 
 def test_new_owner_must_be_listed() -> None:
-    slot = ownership(object_part("TABLE", "DB", "S", "T"))
-    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, ("ANALYST",))
-    for listed, refused in ((["X"], True), (["ANALYST"], False), (None, False)):
-        facts = {"authenticationType": "KeyPair", "allowedRoles": listed}
-        denied = check_access(ProviderConfigSpec.model_validate(facts), (OWN, "default"), usage)
-        assert (denied is not None) is refused
+    binding = ownership(object_part("TABLE", "DB", "S", "T"))
+    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (binding,), None, ("ANALYST",))
+    for listed, is_denied in ((["X"], True), (["ANALYST"], False), (None, False)):
+        fields = {"authenticationType": "KeyPair", "allowedRoles": listed}
+        denied = check_access(ProviderConfigSpec.model_validate(fields), (OWN, "default"), usage)
+        assert (denied is not None) is is_denied
 
 
 def test_managed_account_role_must_be_listed() -> None:
-    assert reason({"allowedRoles": ["X"]}, "AccountRole", "R") == "RoleNotAllowed"
-    assert reason({"allowedRoles": ["R"]}, "AccountRole", "R") is None
-    assert reason({"allowedRoles": ["X"]}, "DatabaseRole", "DB", "R") is None
+    assert denial_reason({"allowedRoles": ["X"]}, "AccountRole", "R") == "RoleNotAllowed"
+    assert denial_reason({"allowedRoles": ["R"]}, "AccountRole", "R") is None
+    assert denial_reason({"allowedRoles": ["X"]}, "DatabaseRole", "DB", "R") is None
 
 
 @pytest.mark.parametrize("role", sorted(PRIVILEGED_ROLES))
 def test_bindings_that_involve_privileged_roles_are_denied(role: str) -> None:
     privileged = object_part("ROLE", role)
-    for slot in (
+    for binding in (
         assignment(privileged, object_part("USER", "U")),
         assignment(ROLE, privileged),
         grant("SELECT", TABLE, privileged),
@@ -290,16 +294,16 @@ def test_bindings_that_involve_privileged_roles_are_denied(role: str) -> None:
         ownership(privileged),
         tag_value(("DB", "S", "G"), privileged),
     ):
-        denied = verdict(slot)
+        denied = binding_denial(binding)
         assert denied is not None
         assert denied.reason == "PrivilegedRoleNotAllowed"
         assert role in denied.message
         assert "allowedPrivilegedRoles of this installation" in denied.message
-        assert verdict(slot, allowed=(role,)) is None
+        assert binding_denial(binding, allowed=(role,)) is None
 
 
 @pytest.mark.parametrize(
-    ("slot", "role"),
+    ("binding", "role"),
     [
         (grant("MANAGE GRANTS", ACCOUNT, ROLE), "SECURITYADMIN"),
         (grant("all", ACCOUNT, ROLE), "ACCOUNTADMIN"),
@@ -308,16 +312,16 @@ def test_bindings_that_involve_privileged_roles_are_denied(role: str) -> None:
         (grant("MODIFY PROGRAMMATIC AUTHENTICATION METHODS", object_part("USER", "U"), ROLE), "ACCOUNTADMIN"),
     ],
 )
-def test_privileges_equivalent_to_privileged_role_are_denied(slot: Binding, role: str) -> None:
-    denied = verdict(slot)
+def test_privileges_equivalent_to_privileged_role_are_denied(binding: Binding, role: str) -> None:
+    denied = binding_denial(binding)
     assert denied is not None
     assert denied.reason == "PrivilegedRoleNotAllowed"
-    assert verdict(slot, allowed=tuple(PRIVILEGED_ROLES - {role})) is not None
-    assert verdict(slot, allowed=(role,)) is None
+    assert binding_denial(binding, allowed=tuple(PRIVILEGED_ROLES - {role})) is not None
+    assert binding_denial(binding, allowed=(role,)) is None
 
 
 @pytest.mark.parametrize(
-    "slot",
+    "binding",
     [
         grant("CREATE DATABASE", ACCOUNT, ROLE),
         grant("MANAGE GRANTS", object_part("SCHEMA", "DB", "S"), ROLE),
@@ -331,12 +335,12 @@ def test_privileges_equivalent_to_privileged_role_are_denied(slot: Binding, role
         assignment(object_part("ROLE", "SYSADMIN"), ROLE),
     ],
 )
-def test_lookalikes_of_privileged_roles_are_allowed(slot: Binding) -> None:
-    assert verdict(slot) is None
+def test_lookalikes_of_privileged_roles_are_allowed(binding: Binding) -> None:
+    assert binding_denial(binding) is None
 
 
 @pytest.mark.parametrize(
-    ("own", "role", "allowed", "refused"),
+    ("own", "role", "allowed", "is_denied"),
     [
         ("LOADER", "ACCOUNTADMIN", (), True),
         ("LOADER", "ACCOUNTADMIN", ("SECURITYADMIN",), True),
@@ -348,23 +352,23 @@ def test_lookalikes_of_privileged_roles_are_allowed(slot: Binding) -> None:
     ],
 )
 def test_tenant_cannot_allow_privileged_role(
-    own: str, role: str | None, allowed: tuple[str, ...], *, refused: bool
+    own: str, role: str | None, allowed: tuple[str, ...], *, is_denied: bool
 ) -> None:
     """A tenant controls allowedRoles in its ProviderConfig, but not the installation's settings."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": own, "allowedRoles": ["*"]})
     usage = AccessRequest(KINDS["Warehouse"], OWN, {}, (Name(("WH",)),), role)
     denied = check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
-    assert (denied is not None) is refused
+    assert (denied is not None) is is_denied
 
 
-@pytest.mark.parametrize(("owner", "refused"), [("ACCOUNTADMIN", True), ("ANALYST", False)])
-def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, refused: bool) -> None:
+@pytest.mark.parametrize(("owner", "is_denied"), [("ACCOUNTADMIN", True), ("ANALYST", False)])
+def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, is_denied: bool) -> None:
     """Objects that run with owner's rights would gain the role's privileges."""
     spec = declarations.OWNERSHIP.spec.model_validate({"tableName": "DB.S.T", "roleName": owner})
-    slot = ownership(object_part("TABLE", *split("DB.S.T")))
-    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, declarations.OWNERSHIP.recipients(spec))
+    binding = ownership(object_part("TABLE", *split("DB.S.T")))
+    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (binding,), None, declarations.OWNERSHIP.recipients(spec))
     denied = check_access(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair"}), (OWN, "default"), usage)
-    assert (denied is not None) is refused
+    assert (denied is not None) is is_denied
 
 
 @pytest.mark.parametrize(
@@ -377,6 +381,6 @@ def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, refused:
     ],
 )
 def test_permissive_provider_produces_warning(spec: dict[str, Any], expected: tuple[str, ...]) -> None:
-    found = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
-    assert len(found) == len(expected)
-    assert all(text in each for text, each in zip(expected, found, strict=True))
+    warnings = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
+    assert len(warnings) == len(expected)
+    assert all(text in each for text, each in zip(expected, warnings, strict=True))

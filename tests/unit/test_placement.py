@@ -21,20 +21,20 @@ from tests.harness.placement import violations
 NAME = "freehold-schema"
 
 
-def members(count: int) -> frozenset[str]:
+def replicas(count: int) -> frozenset[str]:
     return frozenset(f"pod-{number}" for number in range(count))
 
 
 @pytest.mark.parametrize("count", [1, 2, 3, 9, 64, 70])
 def test_each_shard_has_one_replica_and_distribution_is_even(count: int) -> None:
-    shares = desired_shards(members(count)).values()
+    shares = desired_shards(replicas(count)).values()
     assert sorted(each for share in shares for each in share) == list(range(SHARD_COUNT))
     assert max(map(len, shares)) - min(map(len, shares)) <= 1
 
 
 @pytest.mark.parametrize("count", [2, 3, 7])
 def test_adding_replica_moves_few_shards_between_existing_replicas(count: int) -> None:
-    before, after = desired_shards(members(count)), desired_shards(members(count + 1))
+    before, after = desired_shards(replicas(count)), desired_shards(replicas(count + 1))
     assert sum(len(after[each] - before[each]) for each in before) <= SHARD_COUNT / 8
 
 
@@ -49,8 +49,8 @@ def test_only_free_shards_and_those_of_dead_replicas_are_taken_with_new_epoch() 
     assert after.annotation_value == '{"epoch":8,"members":{"alive":{"2":2},"me":{"0":1,"3":8,"4":8}}}'
 
 
-def seated(member: str, epoch: int) -> Object:
-    annotations = {ASSIGNMENT_ANNOTATION: ShardAssignment(epoch, {0: ShardOwner(member, epoch)}).annotation_value}
+def assignment_lease(replica: str, epoch: int) -> Object:
+    annotations = {ASSIGNMENT_ANNOTATION: ShardAssignment(epoch, {0: ShardOwner(replica, epoch)}).annotation_value}
     metadata = {"name": NAME, "labels": {CONTROLLER_LABEL: NAME}, "annotations": annotations}
     return Object({"metadata": metadata, "spec": {"leaseDurationSeconds": 15}})
 
@@ -62,7 +62,7 @@ def statement(second: int, epoch: int) -> JournalEntry:
 
 
 @pytest.mark.parametrize(
-    ("taken_at", "journal", "wrong"),
+    ("taken_at", "journal", "expected"),
     [
         (30, [(14, 1), (31, 2)], []),
         (30, [(20, 1)], [20]),
@@ -73,7 +73,7 @@ def statement(second: int, epoch: int) -> JournalEntry:
     ids=["in time", "after the Lease", "after the release", "after the next holder", "by nobody"],
 )
 def test_checker_reports_statements_sent_without_shard_ownership(
-    taken_at: int, journal: list[tuple[int, int]], wrong: list[int]
+    taken_at: int, journal: list[tuple[int, int]], expected: list[int]
 ) -> None:
-    history = [(0, seated("a", 1)), (taken_at, seated("b", 2))]
-    assert list(violations([statement(*each) for each in journal], history, window=3)) == wrong
+    history = [(0, assignment_lease("a", 1)), (taken_at, assignment_lease("b", 2))]
+    assert list(violations([statement(*each) for each in journal], history, window=3)) == expected

@@ -43,31 +43,35 @@ def test_spec_hash_excludes_provider_and_policies() -> None:
     assert fingerprint.spec_hash(warehouse, plain) != fingerprint.spec_hash(warehouse, changed)
 
 
-HERE = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH1"}
-ELSEWHERE = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH2"}
+THIS_ACCOUNT = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH1"}
+OTHER_ACCOUNT = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH2"}
 
 
 @pytest.mark.parametrize(
-    ("row", "replication", "why"),
+    ("row", "replication", "expected"),
     [
         ({"kind": "STANDARD", "origin": ""}, (), None),
-        ({"kind": "STANDARD", "origin": "", "name": "DB"}, ({"name": "DB", **HERE, "is_primary": "true"},), None),
+        (
+            {"kind": "STANDARD", "origin": "", "name": "DB"},
+            ({"name": "DB", **THIS_ACCOUNT, "is_primary": "true"},),
+            None,
+        ),
         ({"kind": "IMPORTED DATABASE", "origin": "ORG.ACC.SHARE"}, (), "IMPORTED DATABASE from ORG.ACC.SHARE"),
         (
             {"kind": "STANDARD"},
-            ({"name": "DB", **HERE, "is_primary": "false", "primary": "O.A.DB"},),
+            ({"name": "DB", **THIS_ACCOUNT, "is_primary": "false", "primary": "O.A.DB"},),
             "a replica of O.A.DB",
         ),
-        ({"kind": "STANDARD"}, ({"name": "DB", **ELSEWHERE, "is_primary": "false", "primary": "O.A.DB"},), None),
-        ({"kind": "STANDARD"}, ({"name": "OTHER", **HERE, "is_primary": "false"},), None),
+        ({"kind": "STANDARD"}, ({"name": "DB", **OTHER_ACCOUNT, "is_primary": "false", "primary": "O.A.DB"},), None),
+        ({"kind": "STANDARD"}, ({"name": "OTHER", **THIS_ACCOUNT, "is_primary": "false"},), None),
     ],
 )
 def test_shared_or_replica_database_is_not_adoptable(
-    row: dict[str, str], replication: tuple[dict[str, str], ...], why: str | None
+    row: dict[str, str], replication: tuple[dict[str, str], ...], expected: str | None
 ) -> None:
     details = {"account": ({"region": "AWS_EU_CENTRAL_1", "locator": "FH1"},), "replication": replication}
-    found = KINDS["Database"].adoptable(Observation({"name": "DB", **row}, {}, details))
-    assert (found is None) if why is None else (found is not None and why in found)
+    reason = KINDS["Database"].adoptable(Observation({"name": "DB", **row}, {}, details))
+    assert (reason is None) if expected is None else (reason is not None and expected in reason)
 
 
 def test_adoption_queries_run_only_when_needed() -> None:
@@ -84,7 +88,7 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
 
 
 @pytest.mark.parametrize(
-    ("difference", "told"),
+    ("diff", "expected"),
     [
         (FieldDiff(COMMENT, "ours", "theirs", Change.ALTER), 'comment was "theirs", is "ours" now'),
         (FieldDiff(COMMENT, None, "theirs", Change.ALTER), 'comment was "theirs", is reset now'),
@@ -98,16 +102,16 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
         ),
     ],
 )
-def test_corrected_diff_is_described_in_past_tense(difference: FieldDiff, told: str) -> None:
-    assert difference.corrected_message == told
+def test_corrected_diff_is_described_in_past_tense(diff: FieldDiff, expected: str) -> None:
+    assert diff.corrected_message == expected
 
 
 def test_secret_is_redacted_in_diff_and_statement() -> None:
-    facts = Property(sql="PASSWORD", secret=True)
-    difference = FieldDiff(SpecField("password", "password", facts), "tops3cret", "0ld", Change.ALTER)
-    assert str(difference) == "password is '***', should be '***'"
-    assert difference.corrected_message == "password was '***', is '***' now"
-    assignment = facts.assignment("tops3cret")
+    metadata = Property(sql="PASSWORD", secret=True)
+    diff = FieldDiff(SpecField("password", "password", metadata), "tops3cret", "0ld", Change.ALTER)
+    assert str(diff) == "password is '***', should be '***'"
+    assert diff.corrected_message == "password was '***', is '***' now"
+    assignment = metadata.assignment("tops3cret")
     assert assignment.text == "PASSWORD = 'tops3cret'"
     assert str(assignment) == "PASSWORD = '***'"
     assert "tops3cret" not in assignment.redact("invalid value tops3cret")

@@ -57,7 +57,7 @@ def f(title):
 
 
 @pytest.mark.parametrize(
-    ("message", "told"),
+    ("message", "expected"),
     [
         ("syntax error line 2 at position 12 unexpected ''canary-9f2c''.", "line 2 at position 12 unexpected '***'."),
         ("unexpected 'token = 'canary-9f2c'' near 'return tok'", "unexpected '***' near '***'"),
@@ -70,8 +70,8 @@ def f(title):
         ("Object 'D.S.T' does not exist or not authorized.", "Object 'D.S.T' does not exist or not authorized."),
     ],
 )
-def test_quoted_source_is_redacted_and_rest_of_message_is_kept(message: str, told: str) -> None:
-    assert redaction.redact_quoted_sources(message, {SOURCE}).endswith(told)
+def test_quoted_source_is_redacted_and_rest_of_message_is_kept(message: str, expected: str) -> None:
+    assert redaction.redact_quoted_sources(message, {SOURCE}).endswith(expected)
 
 
 @pytest.mark.parametrize("text", ["'", "''", "", "\n", "BEGIN\nEND", "a'b"])
@@ -85,10 +85,10 @@ def test_reprs_and_validation_errors_omit_secret_values() -> None:
         name: str
         password: str | None = prop("PASSWORD", secret=True, max_length=20)
 
-    with pytest.raises(ValidationError) as refusal:
+    with pytest.raises(ValidationError) as caught:
         UserSpec(name="U", password="canary" * 9)
     secret = Object({"kind": "Secret", "metadata": {"namespace": "team", "name": "login"}, "data": {"key": "canary"}})
 
     assert repr(UserSpec(name="U", password="canary")) == "UserSpec(name='U')"
     assert repr(secret) == "Object(Secret team/login)"
-    assert "canary" not in str(refusal.value)
+    assert "canary" not in str(caught.value)

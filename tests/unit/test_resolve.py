@@ -82,7 +82,7 @@ async def test_unresolved_reference_is_named_in_message(kube: MemoryKube, spec: 
 
 
 @pytest.mark.parametrize(
-    ("spec", "stands"),
+    ("spec", "expected"),
     [
         ({"name": "D"}, True),
         ({"name": "d"}, False),
@@ -92,14 +92,16 @@ async def test_unresolved_reference_is_named_in_message(kube: MemoryKube, spec: 
         ({"name": "D", "fromTheFuture": 1}, None),
     ],
 )
-async def test_resource_resolves_to_identity(kube: MemoryKube, spec: dict[str, Any], *, stands: bool | None) -> None:
+async def test_resource_resolves_to_identity(kube: MemoryKube, spec: dict[str, Any], *, expected: bool | None) -> None:
     resource = kube.put(DATABASE.resource.path, "d", "a", spec=spec)
-    assert await resolves_to(resource, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is stands
+    assert (
+        await resolves_to(resource, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is expected
+    )
 
 
 async def test_identity_of_unknown_kind_is_unknown(kube: MemoryKube) -> None:
-    stranger = kube.put(PROVIDER_CONFIG.path, "x", "a", spec={})
-    assert await resolves_to(stranger, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is None
+    unknown = kube.put(PROVIDER_CONFIG.path, "x", "a", spec={})
+    assert await resolves_to(unknown, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is None
 
 
 @pytest.fixture
@@ -123,8 +125,8 @@ async def names(kube: MemoryKube, kind: Kind, **spec: Any) -> list[str]:
 async def test_reference_chain_across_namespaces_resolves_from_specs_only(kube: MemoryKube) -> None:
     """No resource in the chain has been reconciled, so none has a status."""
     kube.put(SCHEMA.resource.path, "s", "c", spec={"name": "S", "databaseRef": {"name": "db", "namespace": "a"}})
-    found = await names(kube, declarations.TABLE, name="T", schemaRef={"name": "s", "namespace": "c"})
-    assert found == ['"My ""DB"".x"."S"."T"']
+    fqns = await names(kube, declarations.TABLE, name="T", schemaRef={"name": "s", "namespace": "c"})
+    assert fqns == ['"My ""DB"".x"."S"."T"']
 
 
 @pytest.mark.usefixtures("every_kind")
@@ -137,13 +139,13 @@ async def test_referenced_schema_must_be_in_specified_database(kube: MemoryKube)
 
 @pytest.mark.usefixtures("every_kind")
 async def test_kinds_that_share_a_namespace_have_same_identity(kube: MemoryKube) -> None:
-    at = {"name": "X", "databaseName": "D", "schemaName": "S", "providerRef": {"name": "default", "namespace": "a"}}
-    found = []
+    fields = {"name": "X", "databaseName": "D", "schemaName": "S", "providerRef": {"name": "default", "namespace": "a"}}
+    fqns = []
     for kind in (declarations.TABLE, declarations.VIEW, declarations.FUNCTION):
-        resolved = await resolve(kind, "b", kind.spec.model_validate(at), live_getter(kube))
+        resolved = await resolve(kind, "b", kind.spec.model_validate(fields), live_getter(kube))
         assert isinstance(resolved, Resolved)
-        found.append(resolved.identities)
-    assert found[0] == found[1] != found[2]
+        fqns.append(resolved.identities)
+    assert fqns[0] == fqns[1] != fqns[2]
 
 
 @pytest.mark.usefixtures("every_kind")
@@ -158,22 +160,22 @@ async def test_kinds_that_share_a_namespace_have_same_identity(kube: MemoryKube)
 )
 async def test_overloads_differ_by_argument_types(kube: MemoryKube, types: list[str], printed: str) -> None:
     arguments = [{"name": "X", "type": each} for each in types]
-    at = {"name": "F", "databaseName": "D", "schemaName": "S"}
-    assert await names(kube, declarations.FUNCTION, **at, arguments=arguments) == [printed]
+    fields = {"name": "F", "databaseName": "D", "schemaName": "S"}
+    assert await names(kube, declarations.FUNCTION, **fields, arguments=arguments) == [printed]
 
 
 @pytest.mark.usefixtures("every_kind")
 async def test_invalid_argument_type_is_rejected(kube: MemoryKube) -> None:
-    at = {"name": "F", "databaseName": "D", "schemaName": "S"}
+    fields = {"name": "F", "databaseName": "D", "schemaName": "S"}
     with pytest.raises(InvalidName, match="TIMESTAMP_NTZ"):
-        await names(kube, declarations.FUNCTION, **at, arguments=[{"name": "X", "type": "TIMESTAMP"}])
+        await names(kube, declarations.FUNCTION, **fields, arguments=[{"name": "X", "type": "TIMESTAMP"}])
 
 
 @pytest.mark.usefixtures("every_kind")
 async def test_grant_has_one_binding_per_distinct_privilege(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "a", spec={"name": "S", "databaseName": "D"})
     schema = {"name": "s", "namespace": "a"}
-    found = await names(
+    fqns = await names(
         kube,
         declarations.GRANT,
         privileges=["select", "INSERT", "SELECT"],
@@ -181,9 +183,9 @@ async def test_grant_has_one_binding_per_distinct_privilege(kube: MemoryKube) ->
         tableName="T",
         roleName="R",
     )
-    assert sorted(found) == ['INSERT ON TABLE "D"."S"."T" TO ROLE "R"', 'SELECT ON TABLE "D"."S"."T" TO ROLE "R"']
-    found = await names(kube, declarations.GRANT, privileges=["SELECT"], schemaRef=schema, every="FUTURE", roleName="R")
-    assert found == ['SELECT ON FUTURE TABLES IN SCHEMA "D"."S" TO ROLE "R"']
+    assert sorted(fqns) == ['INSERT ON TABLE "D"."S"."T" TO ROLE "R"', 'SELECT ON TABLE "D"."S"."T" TO ROLE "R"']
+    fqns = await names(kube, declarations.GRANT, privileges=["SELECT"], schemaRef=schema, every="FUTURE", roleName="R")
+    assert fqns == ['SELECT ON FUTURE TABLES IN SCHEMA "D"."S" TO ROLE "R"']
 
 
 @pytest.mark.usefixtures("every_kind")
@@ -207,9 +209,9 @@ async def test_resource_resolves_to_each_of_its_bindings(kube: MemoryKube) -> No
     kube.put(SCHEMA.resource.path, "s", "a", spec={"name": "S", "databaseName": "D"})
     spec = {"privileges": ["SELECT", "INSERT"], "schemaRef": {"name": "s"}, "tableName": "T", "roleName": "R"}
     resource = kube.put(declarations.GRANT.resource.path, "g", "a", spec=spec)
-    for privilege, stands in (("SELECT", True), ("INSERT", True), ("DELETE", False)):
+    for privilege, expected in (("SELECT", True), ("INSERT", True), ("DELETE", False)):
         identity = Identity.parse(ACCOUNT["key"], "GRANT", f'{privilege} ON TABLE "D"."S"."T" TO ROLE "R"')
-        assert await resolves_to(resource, identity, live_getter(kube)) is stands
+        assert await resolves_to(resource, identity, live_getter(kube)) is expected
 
 
 def test_long_error_list_is_truncated_with_count() -> None:

@@ -16,11 +16,11 @@ from freehold.role_script import AbsenceProof, ScriptGrant, render_script, requi
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.seed import SeedAccount
-from tests.chaos.samples import create
+from tests.chaos.samples import create_statement
 
 NO_PRIVILEGE = 3001
 ROLE = "FREEHOLD"
-OTHERS = ("OTHERS", "RAW")
+FOREIGN_SCHEMA = ("OTHERS", "RAW")
 """A schema that another role owns."""
 RUNNER = CliRunner()
 
@@ -35,17 +35,17 @@ class Account:
         self._engine.add_accounts(SeedAccount())
         for statement in ("CREATE DATABASE OTHERS", "CREATE SCHEMA OTHERS.RAW"):
             self.run(statement, role="SYSADMIN")
-        script = list(required_grants(KINDS.values(), ROLE, absence, databases=["OTHERS"], schemas=[OTHERS]))
+        script = list(required_grants(KINDS.values(), ROLE, absence, databases=["OTHERS"], schemas=[FOREIGN_SCHEMA]))
         for line in render_script(script, ROLE, absence):
             if not line.startswith("--"):
-                self.run(_left_out(line, without), role="ACCOUNTADMIN")
+                self.run(_without_privileges(line, without), role="ACCOUNTADMIN")
 
     def run(self, statement: str, role: str = ROLE) -> None:
         session = self._engine.session_as(role=role)
         session.secondary = "NONE"
         self._engine.run(session, statement)
 
-    def refusal(self, statement: str) -> str:
+    def privilege_error(self, statement: str) -> str:
         """Run the statement and return its privilege error. Return an empty string on success or any other error."""
         try:
             self.run(statement)
@@ -54,7 +54,7 @@ class Account:
         return ""
 
 
-def _left_out(line: str, privileges: Collection[str]) -> str:
+def _without_privileges(line: str, privileges: Collection[str]) -> str:
     """Remove privileges from a script line. Return a harmless query if none remain."""
     statement = line.partition(";")[0]
     verb, on, securable = statement.partition(" ON ")
@@ -65,23 +65,23 @@ def _left_out(line: str, privileges: Collection[str]) -> str:
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
-    return (*OTHERS[: kind.level.value - 1], "MINE")
+    return (*FOREIGN_SCHEMA[: kind.level.value - 1], "MINE")
 
 
 @pytest.mark.parametrize("kind", CREATED, ids=lambda kind: kind.name)
 def test_role_can_create_every_kind_only_with_its_privilege(kind: Kind) -> None:
-    statement = create(kind, _parts(kind))
+    statement = create_statement(kind, _parts(kind))
     container = "account" if kind.level is Scope.ACCOUNT else kind.level.name.lower()
-    assert f"operate on {container} " not in Account().refusal(statement)
-    assert f"operate on {container} " in Account(without=[create_privilege(kind)]).refusal(statement)
+    assert f"operate on {container} " not in Account().privilege_error(statement)
+    assert f"operate on {container} " in Account(without=[create_privilege(kind)]).privilege_error(statement)
 
 
 @pytest.mark.parametrize(
-    ("absence", "holds"), [(AbsenceProof.RESOLVE_ALL, "RESOLVE ALL"), (AbsenceProof.MANAGE_GRANTS, "MANAGE GRANTS")]
+    ("absence", "privilege"), [(AbsenceProof.RESOLVE_ALL, "RESOLVE ALL"), (AbsenceProof.MANAGE_GRANTS, "MANAGE GRANTS")]
 )
-def test_absence_privilege_is_granted_and_its_cost_is_explained(absence: AbsenceProof, holds: str) -> None:
+def test_absence_privilege_is_granted_and_its_cost_is_explained(absence: AbsenceProof, privilege: str) -> None:
     script = list(render_script(required_grants(KINDS.values(), ROLE, absence), ROLE, absence))
-    assert any(line.startswith(f'GRANT {holds} ON ACCOUNT TO ROLE "FREEHOLD"') for line in script)
+    assert any(line.startswith(f'GRANT {privilege} ON ACCOUNT TO ROLE "FREEHOLD"') for line in script)
     assert any("It costs that" in line for line in script)
 
 
@@ -109,9 +109,9 @@ def test_each_grant_has_comment_with_its_purpose() -> None:
 
 def test_names_are_quoted_against_injection() -> None:
     name = 'r"; DROP ROLE "x'
-    (granting,) = required_grants([KINDS["Warehouse"]], name, AbsenceProof.NONE)
-    assert isinstance(granting, ScriptGrant)
-    assert granting.statement.text == 'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "r""; DROP ROLE ""x"'
+    (grant,) = required_grants([KINDS["Warehouse"]], name, AbsenceProof.NONE)
+    assert isinstance(grant, ScriptGrant)
+    assert grant.statement.text == 'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "r""; DROP ROLE ""x"'
 
 
 def test_command_prints_script() -> None:

@@ -16,7 +16,7 @@ CRONS = [
     "0 0 * * * utc", "0 0 * * * Etc/GMT+5", "0   0  *  *  *   UTC", "0 0 * JAN-DEC/2 * UTC", "0 0 L * 1 UTC",
     "0 0 1,L * * UTC", "0 0 * * 5L UTC", "0 0 * * FRIL UTC", "0 0 31 2 * UTC",
 ]  # fmt: skip
-NONE = [
+INVALID = [
     "0 SECONDS", "9 SECONDS", "1 DAY", " 10 SECONDS ", "10  SECONDS", "5M", "1 MINS", "1 SEC", "-5 MINUTES", "",
     "11521 M", "193 H", "99999999999999999999 MINUTES", "USING CRON",
     *(
@@ -37,7 +37,7 @@ def test_valid_schedule_is_parsed(text: str) -> None:
     parse_schedule(text)
 
 
-@pytest.mark.parametrize("text", NONE)
+@pytest.mark.parametrize("text", INVALID)
 def test_invalid_schedule_is_rejected(text: str) -> None:
     with pytest.raises(InvalidSchedule):
         parse_schedule(text)

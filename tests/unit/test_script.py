@@ -13,7 +13,7 @@ NESTED = "DECLARE x INT; y INT; BEGIN FOR r IN c DO BEGIN SELECT 1; END; END FOR
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("SELECT 1", ["SELECT 1"]),
         ("SELECT 1; SELECT 2;", ["SELECT 1", "SELECT 2"]),
@@ -32,8 +32,8 @@ NESTED = "DECLARE x INT; y INT; BEGIN FOR r IN c DO BEGIN SELECT 1; END; END FOR
         ("SELECT CASE WHEN a THEN 1 END; SELECT 2", ["SELECT CASE WHEN a THEN 1 END", "SELECT 2"]),
     ],
 )
-def test_script_is_split_at_statement_boundaries(text: str, found: list[str]) -> None:
-    assert [each.text for each in script.split_statements(text)] == found
+def test_script_is_split_at_statement_boundaries(text: str, expected: list[str]) -> None:
+    assert [each.text for each in script.split_statements(text)] == expected
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def test_hash_ignores_case_whitespace_and_comments() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "keywords"),
     [
         ("DROP TABLE t", "DROP"),
         ("ALTER TABLE t DROP COLUMN c", "DROP"),
@@ -66,9 +66,9 @@ def test_hash_ignores_case_whitespace_and_comments() -> None:
         ("SELECT 1; DROP/**/TABLE t", "DROP"),
     ],
 )
-def test_destructive_statement_is_rejected_unless_allowed(text: str, words: str) -> None:
-    (fault,) = script.script_errors(text, allow_destructive=False)
-    assert f"holds {words}, which may lose something" in fault
+def test_destructive_statement_is_rejected_unless_allowed(text: str, keywords: str) -> None:
+    (error,) = script.script_errors(text, allow_destructive=False)
+    assert f"holds {keywords}, which may lose something" in error
     assert list(script.script_errors(text, allow_destructive=True)) == []
 
 
@@ -87,7 +87,7 @@ def test_keywords_in_strings_names_and_privileges_are_not_destructive(text: str)
 
 
 @pytest.mark.parametrize(
-    ("text", "why"),
+    ("text", "expected"),
     [
         ("USE ROLE x", "(USE) is refused: it changes a session"),
         ("ALTER SESSION SET a = 1", "(ALTER SESSION)"),
@@ -98,8 +98,8 @@ def test_keywords_in_strings_names_and_privileges_are_not_destructive(text: str)
         ("GET @s file:///tmp", "(GET)"),
     ],
 )
-def test_session_transaction_and_file_statements_are_rejected(text: str, why: str) -> None:
-    assert why in "; ".join(script.script_errors(text, allow_destructive=True))
+def test_session_transaction_and_file_statements_are_rejected(text: str, expected: str) -> None:
+    assert expected in "; ".join(script.script_errors(text, allow_destructive=True))
 
 
 @pytest.mark.parametrize(

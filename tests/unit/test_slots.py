@@ -48,7 +48,7 @@ GRANTS = st.tuples(PRIVILEGES, SECURABLES, GRANTEES)
 
 
 @pytest.mark.parametrize(
-    ("slot", "printed"),
+    ("binding", "printed"),
     [
         (grant("SELECT", T, R), 'SELECT ON TABLE "D"."S"."T" TO ROLE "R"'),
         (grant("CREATE DATABASE", ACCOUNT, R), 'CREATE DATABASE ON ACCOUNT TO ROLE "R"'),
@@ -81,9 +81,9 @@ GRANTS = st.tuples(PRIVILEGES, SECURABLES, GRANTEES)
         (constraint("primary key", "PK", T), 'PRIMARY KEY "PK" ON TABLE "D"."S"."T"'),
     ],
 )
-def test_binding_prints_as_sql_and_round_trips(slot: Binding, printed: str) -> None:
-    assert str(slot) == printed
-    assert Identity.parse("R.A", "X", printed).name == slot
+def test_binding_prints_as_sql_and_round_trips(binding: Binding, printed: str) -> None:
+    assert str(binding) == printed
+    assert Identity.parse("R.A", "X", printed).name == binding
 
 
 @pytest.mark.parametrize(
@@ -102,12 +102,12 @@ def test_equivalent_spellings_are_one_binding(one: Binding, other: Binding) -> N
     assert one == other
 
 
-@pytest.mark.parametrize("words", ["VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "EVENT TABLE", "SEMANTIC VIEW"])
-def test_table_like_type_shares_claim_with_table_but_keeps_its_keyword(words: str) -> None:
+@pytest.mark.parametrize("keywords", ["VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "EVENT TABLE", "SEMANTIC VIEW"])
+def test_table_like_type_shares_claim_with_table_but_keeps_its_keyword(keywords: str) -> None:
     """GRANT SELECT ON TABLE also accepts a view and results in the same grant."""
-    slot = grant("SELECT", object_part(words, "D", "S", "T"), R)
-    assert Identity("R.A", "GRANT", slot).hash == Identity("R.A", "GRANT", grant("SELECT", T, R)).hash
-    assert f"ON {words} " in str(slot)
+    binding = grant("SELECT", object_part(keywords, "D", "S", "T"), R)
+    assert Identity("R.A", "GRANT", binding).hash == Identity("R.A", "GRANT", grant("SELECT", T, R)).hash
+    assert f"ON {keywords} " in str(binding)
 
 
 @pytest.mark.parametrize(
@@ -136,18 +136,18 @@ def test_different_grants_are_different_bindings(
 
 
 @pytest.mark.parametrize(
-    "words",
+    "keywords",
     ["", " ", "SELECT ON TABLE", "SELECT, INSERT", 'SELECT ON "T"', "SELECT;", "ALL TABLES IN", "select on", "SÉLECT"],
 )
-def test_ambiguous_privilege_or_object_type_is_rejected(words: str) -> None:
+def test_ambiguous_privilege_or_object_type_is_rejected(keywords: str) -> None:
     with pytest.raises(InvalidName):
-        grant(words, T, R)
+        grant(keywords, T, R)
     with pytest.raises(InvalidName):
-        ownership(object_part(words, "D"))
+        ownership(object_part(keywords, "D"))
 
 
 @pytest.mark.parametrize(
-    ("slot", "place"),
+    ("binding", "target"),
     [
         (attachment("NETWORK POLICY", ACCOUNT), AttachmentTarget("ACCOUNT")),
         (attachment("NETWORK POLICY", object_part("USER", "U")), AttachmentTarget("USER", Name(("U",)))),
@@ -160,8 +160,8 @@ def test_ambiguous_privilege_or_object_type_is_rejected(words: str) -> None:
     ],
     ids=str,
 )
-def test_binding_reports_its_target(slot: Binding, place: AttachmentTarget) -> None:
-    assert parse_attachment_target(slot) == place
+def test_binding_reports_its_target(binding: Binding, target: AttachmentTarget) -> None:
+    assert parse_attachment_target(binding) == target
 
 
 def test_constraint_types_share_one_namespace_per_table() -> None:

@@ -54,7 +54,7 @@ SET_PASSWORD = sql.join(
 
 
 @pytest.mark.parametrize(
-    ("message", "told"),
+    ("message", "expected"),
     [
         (f"unexpected '{SECRET}'.", "unexpected '***'."),
         (f"near {SET_PASSWORD.text}", "near ALTER USER \"U\" SET PASSWORD = '***'"),
@@ -64,8 +64,8 @@ SET_PASSWORD = sql.join(
         ("Password rejected. Reason: 'PRIOR_USE'", "Password rejected. Reason: 'PRIOR_USE'"),
     ],
 )
-def test_secret_quoted_in_server_message_is_redacted(message: str, told: str) -> None:
-    assert SET_PASSWORD.redact(message) == told
+def test_secret_quoted_in_server_message_is_redacted(message: str, expected: str) -> None:
+    assert SET_PASSWORD.redact(message) == expected
 
 
 def test_message_is_unchanged_if_statement_has_no_secret() -> None:

@@ -14,7 +14,7 @@ COLLECTOR = {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://collector:4318"}
 
 
 @pytest.mark.parametrize(
-    ("environment", "wanted"),
+    ("environment", "enabled"),
     [
         ({}, False),
         (COLLECTOR, True),
@@ -26,8 +26,8 @@ COLLECTOR = {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://collector:4318"}
         ({"OTEL_SERVICE_NAME": "freehold"}, False),
     ],
 )
-def test_tracing_is_enabled_when_collector_is_configured(environment: Mapping[str, str], wanted: bool) -> None:
-    assert tracing.is_enabled(environment) is wanted
+def test_tracing_is_enabled_when_collector_is_configured(environment: Mapping[str, str], enabled: bool) -> None:
+    assert tracing.is_enabled(environment) is enabled
 
 
 def test_opentelemetry_is_not_imported_when_tracing_is_disabled() -> None:
@@ -38,7 +38,7 @@ def test_opentelemetry_is_not_imported_when_tracing_is_disabled() -> None:
         "    span.set_attribute('freehold.result', 'ok')\n"
         "print(*(name for name in sys.modules if name.startswith('opentelemetry')))\n"
     )
-    told = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", program], check=True, env={"PYTHONPATH": ":".join(sys.path)}, stdout=subprocess.PIPE
     )
-    assert told.stdout.strip() == b""
+    assert result.stdout.strip() == b""

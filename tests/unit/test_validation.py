@@ -10,33 +10,33 @@ from freehold.kinds.kind import Kind
 from freehold.validation import validate_spec
 from tests.harness.declarations import FUNCTION, GRANT, TASK
 
-AT = {"databaseName": "D", "schemaName": "S", "name": "X"}
+NAME_FIELDS = {"databaseName": "D", "schemaName": "S", "name": "X"}
 
 
-def found(kind: Kind, spec: dict[str, Any]) -> tuple[str, ...]:
+def spec_errors(kind: Kind, spec: dict[str, Any]) -> tuple[str, ...]:
     return validate_spec(kind, kind.spec.model_validate(spec))
 
 
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [
-        (TASK, AT),
-        (TASK, {**AT, "schedule": "USING CRON 0 9 * * MON Europe/Berlin", "after": ["A.B.C"]}),
-        (FUNCTION, {**AT, "arguments": [{"name": "N", "type": "NUMBER(10, 2)"}]}),
+        (TASK, NAME_FIELDS),
+        (TASK, {**NAME_FIELDS, "schedule": "USING CRON 0 9 * * MON Europe/Berlin", "after": ["A.B.C"]}),
+        (FUNCTION, {**NAME_FIELDS, "arguments": [{"name": "N", "type": "NUMBER(10, 2)"}]}),
         (GRANT, {"privileges": ["SELECT"], "schemaRef": {"name": "s"}, "every": "ALL", "roleName": "R"}),
     ],
 )
 def test_valid_spec_has_no_errors(kind: Kind, spec: dict[str, Any]) -> None:
-    assert found(kind, spec) == ()
+    assert spec_errors(kind, spec) == ()
 
 
 def test_every_error_is_reported_with_field_path() -> None:
     arguments = [{"name": "A", "type": "INT"}, {"name": "B", "type": "CLOB"}, {"name": "C", "type": "("}]
-    second, third = found(FUNCTION, {**AT, "arguments": arguments})
+    second, third = spec_errors(FUNCTION, {**NAME_FIELDS, "arguments": arguments})
     assert second.startswith("spec.arguments[1].type: Snowflake has no type CLOB")
     assert third.startswith("spec.arguments[2].type: not a data type")
 
 
 def test_cross_field_error_is_reported() -> None:
-    (fault,) = found(GRANT, {"privileges": ["USAGE", "SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"})
-    assert fault.startswith("spec.privileges[1]: SELECT can't be granted on SCHEMA")
+    (error,) = spec_errors(GRANT, {"privileges": ["USAGE", "SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"})
+    assert error.startswith("spec.privileges[1]: SELECT can't be granted on SCHEMA")

@@ -107,13 +107,13 @@ def start(
         allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
         workload_identity_namespaces: WorkloadIdentityNamespaces = "",
         workload_identity_token: Annotated[
-            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in shard_key.")
+            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in place.")
         ] = None,
         allowed_privileged_roles: AllowedPrivilegedRoles = "",
         conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
         disabled_kinds: DisabledKinds = "",
         statement_timeout: Annotated[
-            int, typer.Option(min=1, help="Seconds that a statement may run before SnowflakeClient ends it.")
+            int, typer.Option(min=1, help="Seconds that a statement may run before Snowflake ends it.")
         ] = 60,
         mode: Annotated[
             Mode, typer.Option(help="ReadOnly plans into status and metrics, and sends nothing that writes.")
@@ -127,7 +127,7 @@ def start(
         ] = True,
         field_exports: Annotated[
             bool,
-            typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and SecretCache."),
+            typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and Secrets."),
         ] = False,
         sql_statements: SqlStatements = False,
         sql_statement_words: SqlStatementWords = "",

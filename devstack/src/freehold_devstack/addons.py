@@ -4,11 +4,11 @@ import json
 from pathlib import Path
 
 from freehold_devstack.cluster import Cluster
-from freehold_devstack.gomodule import FOLDER, GoModule
+from freehold_devstack.gomodule import MODULES_DIR, GoModule
 from freehold_devstack.node import VOLUMES
 from freehold_devstack.state import Component
 
-COREDNS = GoModule(FOLDER / "coredns", "CoreDNS", "github.com/coredns/coredns", (".",))
+COREDNS = GoModule(MODULES_DIR / "coredns", "CoreDNS", "github.com/coredns/coredns", (".",))
 
 COREFILE = """\
 . {{
@@ -22,7 +22,7 @@ COREFILE = """\
 VOLUME_COUNT = 32
 
 
-def coredns() -> Path:
+def ensure_coredns() -> Path:
     """Return the CoreDNS binary, building it if it is not cached.
 
     Raises:
@@ -40,7 +40,7 @@ def start_dns(cluster: Cluster) -> None:
     """
     corefile = cluster.state.directory / "Corefile"
     corefile.write_text(COREFILE.format(kubeconfig=cluster.kubeconfig))
-    cluster.supervise(Component("coredns", (str(coredns()), "-conf", str(corefile))))
+    cluster.supervise(Component("coredns", (str(ensure_coredns()), "-conf", str(corefile))))
 
 
 def add_volumes(cluster: Cluster) -> None:

@@ -37,7 +37,7 @@ class ApiError(DevstackError):
 
 
 @dataclass(frozen=True)
-class Api:
+class ApiClient:
     """Thread-safe client that uses the administrator's certificate.
 
     Every method raises `ApiError` if the server rejects the request, and `ConnectionError` if it does not respond.
@@ -95,11 +95,11 @@ class Api:
     def create(self, manifest: Manifest, **query: str) -> dict[str, Any]:
         """Create an object and return it. Unknown fields are rejected. Pass `dryRun="All"` for a dry run."""
         query = {"fieldValidation": "Strict"} | query
-        return dict(self.request("POST", self._collection_of(manifest), manifest, **query).json())
+        return dict(self.request("POST", self._collection_path(manifest), manifest, **query).json())
 
     def apply(self, manifest: Manifest, **query: str) -> dict[str, Any]:
         """Apply an object like `kubectl apply --server-side --force-conflicts`, and return it."""
-        path = f"{self._collection_of(manifest)}/{manifest['metadata']['name']}"
+        path = f"{self._collection_path(manifest)}/{manifest['metadata']['name']}"
         query = {"fieldManager": FIELD_MANAGER, "force": "true", "fieldValidation": "Strict"} | query
         return dict(self.request("PATCH", path, manifest, "application/apply-patch+yaml", **query).json())
 
@@ -123,5 +123,5 @@ class Api:
         plural, namespaced = self._collections[api_version, kind]
         return "/".join(filter(None, (group, f"namespaces/{namespace}" if namespaced else "", plural, name)))
 
-    def _collection_of(self, manifest: Manifest) -> str:
+    def _collection_path(self, manifest: Manifest) -> str:
         return self.path(manifest["apiVersion"], manifest["kind"], manifest["metadata"].get("namespace", "default"))

@@ -4,7 +4,7 @@ import shutil
 from dataclasses import dataclass
 from pathlib import Path
 
-from freehold_devstack.gomodule import FOLDER, GoModule, required
+from freehold_devstack.gomodule import MODULES_DIR, GoModule, required_version
 
 COMPONENTS = (
     "etcd",
@@ -63,26 +63,26 @@ def ensure() -> Binaries:
     """
     module = _module()
 
-    def complete(made: Path) -> None:
-        (made / "bin").mkdir()
+    def post_build(output: Path) -> None:
+        (output / "bin").mkdir()
         for component in COMPONENTS:
-            (made / "bin" / component).symlink_to("../kubernetes")
+            (output / "bin" / component).symlink_to("../kubernetes")
         shutil.copytree(
             module.source(CERT_MANAGER) / "deploy/crds",
-            made / "cert-manager-crds",
+            output / "cert-manager-crds",
             ignore=shutil.ignore_patterns("README.md"),
             copy_function=shutil.copyfile,
         )
-        (made / "cert-manager-crds").chmod(0o755)  # the module cache is read-only
+        (output / "cert-manager-crds").chmod(0o755)  # the module cache is read-only
 
-    return Binaries(module.ensure(complete))
+    return Binaries(module.ensure(post_build))
 
 
 def _module() -> GoModule:
-    folder = FOLDER / "kubernetes"
-    version = required(folder, KUBERNETES)
+    folder = MODULES_DIR / "kubernetes"
+    version = required_version(folder, KUBERNETES)
     major, minor, _ = version.split(".")
     # Otherwise every node reports the version v0.0.0-master.
-    set_to = {"gitVersion": f"v{version}", "gitMajor": major, "gitMinor": minor}
-    variables = tuple((f"k8s.io/component-base/version.{name}", value) for name, value in set_to.items())
+    version_info = {"gitVersion": f"v{version}", "gitMajor": major, "gitMinor": minor}
+    variables = tuple((f"k8s.io/component-base/version.{name}", value) for name, value in version_info.items())
     return GoModule(folder, "Kubernetes", KUBERNETES, (".", "./pause"), variables)

@@ -12,13 +12,13 @@ from freehold_devstack.errors import MissingPrerequisiteError
 
 def folder() -> Path:
     """Return `$FREEHOLD_CACHE`, or `freehold` in the user's XDG cache folder."""
-    if own := os.environ.get("FREEHOLD_CACHE"):
-        return Path(own).absolute()
+    if override := os.environ.get("FREEHOLD_CACHE"):
+        return Path(override).absolute()
     base = os.environ.get("XDG_CACHE_HOME")
     return (Path(base) if base else Path.home() / ".cache") / "freehold"
 
 
-def of_go() -> dict[str, str]:
+def go_environment() -> dict[str, str]:
     """Return environment variables that move Go's caches here if the home folder is not writable."""
     if os.access(os.environ.get("HOME", ""), os.W_OK):
         return {}

@@ -13,7 +13,7 @@ CONTROLLERS = ("cpu", "cpuset", "memory", "pids", "hugetlb", "io")
 """Controllers that the kubelet uses, if the kernel has them."""
 
 
-def unified() -> bool:
+def is_unified() -> bool:
     """Return whether this machine has only cgroup v2."""
     return (HIERARCHIES / "cgroup.controllers").exists()
 
@@ -33,12 +33,12 @@ def create(name: str) -> None:
     Raises:
         StartError: On v2, controllers cannot be enabled for child groups.
     """
-    if unified():
-        _pass_controllers_on()
+    if is_unified():
+        _delegate_controllers()
     for hierarchy in _hierarchies():
         root = hierarchy / name
         root.mkdir(exist_ok=True)
-        if not unified() and hierarchy.name == "cpuset":
+        if not is_unified() and hierarchy.name == "cpuset":
             for setting in ("cpuset.cpus", "cpuset.mems"):  # a new group accepts no process until these are set
                 (root / setting).write_text((hierarchy / setting).read_text())
 
@@ -46,23 +46,23 @@ def create(name: str) -> None:
 def remove(instance: Path, seconds: float = 10) -> None:
     """Remove all groups of an instance. Retries, because a group stays busy briefly after its last process exits."""
     deadline = time.monotonic() + seconds
-    while (left := list(_roots(instance))) and time.monotonic() < deadline:
-        for root in left:
+    while (remaining := list(_roots(instance))) and time.monotonic() < deadline:
+        for root in remaining:
             for group in sorted((path for path in root.rglob("*") if path.is_dir()), reverse=True):
                 _remove_if_idle(group)
             _remove_if_idle(root)
         time.sleep(0.05)
 
 
-def _pass_controllers_on() -> None:
+def _delegate_controllers() -> None:
     """Enable controllers for child groups in cgroup.subtree_control, as v2 requires (cgroups(7))."""
     available = (HIERARCHIES / "cgroup.controllers").read_text().split()
-    passed = " ".join(f"+{controller}" for controller in CONTROLLERS if controller in available)
+    enabled = " ".join(f"+{controller}" for controller in CONTROLLERS if controller in available)
     try:
-        (HIERARCHIES / "cgroup.subtree_control").write_text(passed)
+        (HIERARCHIES / "cgroup.subtree_control").write_text(enabled)
     except OSError as error:
         raise StartError(
-            f"control groups can't be given the controllers {passed}: {error}",
+            f"control groups can't be given the controllers {enabled}: {error}",
             "in a container, start that with --cgroupns=host, or move its processes into a group of their own first",
         ) from error
 
@@ -80,6 +80,6 @@ def _roots(instance: Path) -> Iterator[Path]:
 
 
 def _hierarchies() -> list[Path]:
-    if unified():
+    if is_unified():
         return [HIERARCHIES]
     return [path for path in HIERARCHIES.glob("*") if path.is_dir() and not path.is_symlink()]

@@ -16,8 +16,8 @@ from freehold_devstack import images as container_images
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo import account
-from freehold_devstack.errors import COMMAND, DevstackError, reported
-from freehold_devstack.instance import choose, end, instances
+from freehold_devstack.errors import COMMAND, DevstackError, exit_on_error
+from freehold_devstack.instance import list_instances, select_instance, stop_instances
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import ProcessId
 from freehold_devstack.progress import console
@@ -30,7 +30,7 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
 )
 
-Name = Annotated[
+NameOption = Annotated[
     str | None,
     typer.Option("--name", envvar="DEVSTACK_NAME", help="Which instance; by default the only one that runs."),
 ]
@@ -65,18 +65,18 @@ def down(
     ] = None,
 ) -> None:
     """Stop instances, and clean up after killed runs."""
-    stopped = end(name)
+    stopped = stop_instances(name)
     if not stopped:
         console.print("Nothing is running." if name is None else f"{name}: not running")
-    for ended in stopped:
-        outcome = "leftovers of a run that was killed: removed" if ended.killed else "ended"
-        console.print(f"{ended.name}: {outcome}")
+    for result in stopped:
+        outcome = "leftovers of a run that was killed: removed" if result.killed else "ended"
+        console.print(f"{result.name}: {outcome}")
 
 
 @app.command()
 def status() -> None:
     """Show the instances and their processes."""
-    for instance in instances():
+    for instance in list_instances():
         if record := instance.state.record():
             sys.stdout.write(f"{instance.name}: {record.tier}, {record.server}\n")
             _show_process("supervisor", record.supervisor)
@@ -88,22 +88,22 @@ def status() -> None:
 def logs(
     component: Annotated[str, typer.Argument(help="Whose; without, the ones there are.")] = "",
     follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on as it grows.")] = False,
-    name: Name = None,
+    name: NameOption = None,
 ) -> None:
     """Print the log of a component, or of a program on a node, such as node1/kubelet."""
-    directory = choose(name).state.directory
+    directory = select_instance(name).state.directory
     files = {path.stem: path for path in sorted(directory.glob("logs/*.log"))}
     files |= {f"{path.parent.name}/{path.stem}": path for path in sorted(directory.glob("node*/*.log"))}
     if component not in files:
         sys.stdout.write("\n".join(files) + "\n")
         raise typer.Exit(code=bool(component))
-    _replace(("tail", "-n", "+1", *(("-f",) if follow else ()), str(files[component])))
+    _exec(("tail", "-n", "+1", *(("-f",) if follow else ()), str(files[component])))
 
 
 @app.command()
-def shell(name: Name = None) -> None:
+def shell(name: NameOption = None) -> None:
     """Open a shell in which kubectl, helm, freehold and devstack work on an instance."""
-    instance = choose(name)
+    instance = select_instance(name)
     variables = {"DEVSTACK_NAME": instance.name, "PS1": f"({instance.name}) $ "}
     if (ready := account.ready_file(instance.state.directory)).exists():
         variables["FREEHOLD_ALLOWED_HOSTS"] = account.allowed_host(ControlClient.read(ready))
@@ -113,13 +113,13 @@ def shell(name: Name = None) -> None:
         environment.pop(variable, None)
     if sys.stdin.isatty():
         console.print(f"kubectl, helm, freehold and devstack now work on {instance.name}. Type `exit` to leave.")
-    _replace(instance.command(*(("bash", "--norc") if shutil.which("bash") else ("sh",))), environment)
+    _exec(instance.command(*(("bash", "--norc") if shutil.which("bash") else ("sh",))), environment)
 
 
 @app.command()
-def env(name: Name = None) -> None:
+def env(name: NameOption = None) -> None:
     """Print shell commands that set KUBECONFIG and PATH, for a control plane: `eval "$(devstack env)"`."""
-    instance = choose(name)
+    instance = select_instance(name)
     if instance.record.tier is Tier.CLUSTER:
         raise DevstackError(
             f"{instance.name} is a cluster, and this shell is not in its network",
@@ -133,29 +133,29 @@ def env(name: Name = None) -> None:
 @app.command(context_settings=PASS_THROUGH)
 def kubectl(context: typer.Context) -> None:
     """Run kubectl on an instance. If several are running, select one with DEVSTACK_NAME."""
-    _become("kubectl", context.args)
+    _exec_on_instance("kubectl", context.args)
 
 
 @app.command(context_settings=PASS_THROUGH)
 def helm(context: typer.Context) -> None:
     """Run helm on an instance. If several are running, select one with DEVSTACK_NAME."""
-    _become("helm", context.args)
+    _exec_on_instance("helm", context.args)
 
 
 @app.command(context_settings=PASS_THROUGH)
 def snowflake(context: typer.Context) -> None:
     """Run only the Snowflake emulator, until interrupted."""
-    _replace((sys.executable, "-m", "freehold_devstack.snowflake", *context.args))
+    _exec((sys.executable, "-m", "freehold_devstack.snowflake", *context.args))
 
 
 @app.command()
 def sql(
     statement: Annotated[str, typer.Argument(help="One statement.")],
     role: Annotated[str, typer.Option(help="Role that runs it.")] = "ACCOUNTADMIN",
-    name: Name = None,
+    name: NameOption = None,
 ) -> None:
     """Run a statement in the demo's Snowflake account, outside of Freehold, and print its rows as JSON."""
-    with _emulator(name) as emulator:
+    with _connect_emulator(name) as emulator:
         try:
             rows = emulator.sql(statement, role=role)
         except ControlApiError as error:
@@ -167,13 +167,13 @@ def sql(
 @app.command()
 def statements(
     reads: Annotated[bool, typer.Option("--reads", help="Also list the statements that only read.")] = False,
-    name: Name = None,
+    name: NameOption = None,
 ) -> None:
     """List the statements that were sent to change the demo's Snowflake account, with their users."""
-    with _emulator(name) as emulator:
-        for each in account.received(emulator):
-            if reads or each.changes:
-                sys.stdout.write(f"{each.user or '(manual)':<9} {each}\n")
+    with _connect_emulator(name) as emulator:
+        for statement in account.received_statements(emulator):
+            if reads or statement.is_write:
+                sys.stdout.write(f"{statement.user or '(manual)':<9} {statement}\n")
 
 
 @app.command()
@@ -181,23 +181,23 @@ def images(
     repository: Annotated[Path, typer.Argument(help="The checkout.", exists=True, file_okay=False)] = Path(),
 ) -> None:
     """Build the project's images. Images whose inputs are unchanged are taken from the cache."""
-    for image in container_images.project(repository.absolute()):
+    for image in container_images.project_images(repository.absolute()):
         sys.stdout.write(f"{image.reference}\t{image.archive}\n")
 
 
 def main() -> None:
     """Run the command, and print devstack errors without a traceback."""
-    with reported():
+    with exit_on_error():
         app()
 
 
 @contextmanager
-def _emulator(name: str | None) -> Iterator[ControlClient]:
-    instance = choose(name)
+def _connect_emulator(name: str | None) -> Iterator[ControlClient]:
+    instance = select_instance(name)
     ready = account.ready_file(instance.state.directory)
     if not ready.exists():
         raise DevstackError(f"{instance.name} has no Snowflake account", "`KEEP=1 make demo` leaves one running")
-    with instance.joined():
+    with instance.enter_network():
         yield ControlClient.read(ready)
 
 
@@ -206,12 +206,12 @@ def _show_process(name: str, process: ProcessId | None) -> None:
     sys.stdout.write(f"  {name:<24} {state}\n")
 
 
-def _become(program: str, arguments: list[str]) -> NoReturn:
-    instance = choose(os.environ.get("DEVSTACK_NAME"))
-    _replace(instance.command(instance.binaries.path(program), *arguments), instance.process_environment)
+def _exec_on_instance(program: str, arguments: list[str]) -> NoReturn:
+    instance = select_instance(os.environ.get("DEVSTACK_NAME"))
+    _exec(instance.command(instance.binaries.path(program), *arguments), instance.process_environment)
 
 
-def _replace(command: tuple[str, ...], environment: Mapping[str, str] = os.environ) -> NoReturn:
+def _exec(command: tuple[str, ...], environment: Mapping[str, str] = os.environ) -> NoReturn:
     path = shutil.which(command[0])
     if path is None:
         raise DevstackError(f"{command[0]} is missing on this machine", "install it")

@@ -11,7 +11,7 @@ from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import DevstackError
 from freehold_devstack.images import Image
 from freehold_devstack.prerequisites import SYSTEM_PATH, Tier
-from freehold_devstack.supervisor import Plan
+from freehold_devstack.supervisor import InstanceConfig
 
 
 class Cluster(ControlPlane):
@@ -52,7 +52,7 @@ class Cluster(ControlPlane):
         self.start_component(f"node{index}")
 
     @contextmanager
-    def cut_off(self, index: int, *, sparing: int | None = None) -> Iterator[None]:
+    def isolate_node(self, index: int, *, allowed_port: int | None = None) -> Iterator[None]:
         """Drop all packets to and from a node and its pods for the duration of the context. Its processes keep running.
 
         Args:
@@ -69,21 +69,21 @@ class Cluster(ControlPlane):
             command = ("nsenter", f"--net=/proc/{process.pid}/ns/net", "--", "nft", "--file", "-")
             subprocess.run(command, input=rules, text=True, env={"PATH": SYSTEM_PATH}, check=True)
 
-        nft(node.cut(sparing))
+        nft(node.isolation_rules(allowed_port))
         try:
             yield
         finally:
-            nft(f"delete table {node.CUT}")
+            nft(f"delete table {node.ISOLATION_TABLE}")
 
     def _install(self) -> build.Binaries:
         prerequisites.ensure(self.tier)
         binaries = super()._install()
-        images.pause(binaries)  # before the start, so that a failed build leaves nothing running
+        images.pause_image(binaries)  # before the start, so that a failed build leaves nothing running
         return binaries
 
-    def _plan(self, binaries: build.Binaries) -> Plan:
-        return replace(super()._plan(binaries), nodes=self._nodes)
+    def _build_config(self, binaries: build.Binaries) -> InstanceConfig:
+        return replace(super()._build_config(binaries), nodes=self._nodes)
 
-    def _launch(self, plan: Plan, recorded: Callable[[], None]) -> None:
-        super()._launch(plan, recorded)
-        self.add_images([images.pause(self.binaries)])
+    def _launch(self, config: InstanceConfig, on_recorded: Callable[[], None]) -> None:
+        super()._launch(config, on_recorded)
+        self.add_images([images.pause_image(self.binaries)])

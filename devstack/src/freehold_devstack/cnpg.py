@@ -15,15 +15,15 @@ from typing import Any
 import yaml
 
 from freehold_devstack.errors import tail
-from freehold_devstack.gomodule import FOLDER, GoModule
+from freehold_devstack.gomodule import MODULES_DIR, GoModule
 from freehold_devstack.instance import Instance
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from freehold_devstack.state import Component
 from freehold_devstack.supervisor import START_SECONDS
 
-MODULE = GoModule(FOLDER / "cnpg", "CloudNativePG", "github.com/cloudnative-pg/cloudnative-pg", ("tool",))
+MODULE = GoModule(MODULES_DIR / "cnpg", "CloudNativePG", "github.com/cloudnative-pg/cloudnative-pg", ("tool",))
 
 COMPONENT = "cnpg"
 """Name of the operator among an instance's components."""
@@ -40,7 +40,7 @@ _PROBE = {
 
 
 @dataclass(frozen=True)
-class Operator:
+class CnpgBuild:
     """Build output of CloudNativePG."""
 
     folder: Path
@@ -56,7 +56,7 @@ class Operator:
         return self.folder / "manifest.yaml"
 
 
-def ensure() -> Operator:
+def ensure() -> CnpgBuild:
     """Return the operator version that go.mod requires, building it if it is not cached. This takes minutes.
 
     Raises:
@@ -64,10 +64,10 @@ def ensure() -> Operator:
         BuildError: The build failed.
     """
 
-    def complete(made: Path) -> None:
-        shutil.copyfile(MODULE.source() / f"releases/cnpg-{MODULE.version}.yaml", made / "manifest.yaml")
+    def post_build(output: Path) -> None:
+        shutil.copyfile(MODULE.source() / f"releases/cnpg-{MODULE.version}.yaml", output / "manifest.yaml")
 
-    return Operator(MODULE.ensure(complete))
+    return CnpgBuild(MODULE.ensure(post_build))
 
 
 def run_without_nodes(instance: Instance) -> None:
@@ -80,19 +80,19 @@ def run_without_nodes(instance: Instance) -> None:
         BuildError: The build failed.
         StartError: The operator did not become ready.
     """
-    operator, authority, (port,) = ensure(), Authority(), free_ports(1)
+    operator, authority, (port,) = ensure(), LocalCA(), free_ports(1)
     _install(instance, operator, f"https://127.0.0.1:{port}", authority.pair.certificate)
-    home = instance.state.directory / COMPONENT
+    workdir = instance.state.directory / COMPONENT
     # The operator expects the instance manager binary for pods at this path.
-    (home / "operator").mkdir(parents=True)
-    (home / f"operator/manager_{_ARCHITECTURES[platform.machine()]}").symlink_to(operator.manager)
-    authority.issue(COMPONENT, names=["127.0.0.1"]).write(home, "apiserver")
-    command = ("env", f"--chdir={home}", str(operator.manager), "controller")
+    (workdir / "operator").mkdir(parents=True)
+    (workdir / f"operator/manager_{_ARCHITECTURES[platform.machine()]}").symlink_to(operator.manager)
+    authority.issue(COMPONENT, names=["127.0.0.1"]).write(workdir, "apiserver")
+    command = ("env", f"--chdir={workdir}", str(operator.manager), "controller")
     environment = {
         "KUBECONFIG": str(instance.kubeconfig_for(_NAMESPACE, _SERVICE_ACCOUNT)),
         "OPERATOR_NAMESPACE": _NAMESPACE,
         "MONITORING_QUERIES_CONFIGMAP": "cnpg-default-monitoring",
-        "WEBHOOK_CERT_DIR": str(home),
+        "WEBHOOK_CERT_DIR": str(workdir),
     }
     instance.supervise(
         Component(COMPONENT, (*command, f"--webhook-port={port}", "--metrics-bind-address=0"), environment)
@@ -102,10 +102,10 @@ def run_without_nodes(instance: Instance) -> None:
         probe = ("create", "--dry-run=server", "--validate=false", "--filename=-")
         return instance.kubectl(*probe, input=json.dumps(_PROBE), check=False).returncode == 0
 
-    until(admits, START_SECONDS, "CloudNativePG to admit a Cluster", lambda: tail(instance.state.log(COMPONENT)))
+    wait_until(admits, START_SECONDS, "CloudNativePG to admit a Cluster", lambda: tail(instance.state.log(COMPONENT)))
 
 
-def _install(instance: Instance, operator: Operator, url: str, ca: bytes) -> None:
+def _install(instance: Instance, operator: CnpgBuild, url: str, ca: bytes) -> None:
     # The operator supports volume snapshots only if their CRD exists when it starts.
     snapshots = MODULE.source(_SNAPSHOTTER) / "config/crd/snapshot.storage.k8s.io_volumesnapshots.yaml"
     objects: list[dict[str, Any]] = [
@@ -118,6 +118,6 @@ def _install(instance: Instance, operator: Operator, url: str, ca: bytes) -> Non
         for webhook in each.get("webhooks", ()):
             path = webhook["clientConfig"]["service"]["path"]
             webhook["clientConfig"] = {"url": url + path, "caBundle": base64.b64encode(ca).decode()}
-    listed = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects})
-    instance.kubectl("create", "--validate=false", "--filename=-", input=listed)
-    instance.await_definitions()
+    manifest_list = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects})
+    instance.kubectl("create", "--validate=false", "--filename=-", input=manifest_list)
+    instance.wait_for_crds()

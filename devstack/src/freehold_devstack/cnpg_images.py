@@ -11,7 +11,7 @@ POSTGRESQL = f"{REGISTRY}/postgresql:{MAJOR}"
 PGBOUNCER = f"{REGISTRY}/pgbouncer:1.25.1"
 """Default image of a Pooler (CloudNativePG's pkg/versions)."""
 
-_UNUSED = (
+_EXCLUDED_PATHS = (
     "/usr/lib/*/libLLVM*",
     "/usr/lib/*/libz3*",
     "/usr/lib/postgresql/*/lib/bitcode/*",
@@ -21,7 +21,7 @@ _UNUSED = (
 )
 """JIT compiler, manuals and translations. Excluding them halves what each node unpacks."""
 
-_ADJUSTMENTS = (
+_SETUP_COMMANDS = (
     # The user IDs and the PgBouncer path that CloudNativePG expects.
     "usermod --uid 26 postgres",
     "useradd --system --non-unique --uid 998 pgbouncer",
@@ -29,13 +29,13 @@ _ADJUSTMENTS = (
     f"rm -rf /var/lib/postgresql/{MAJOR}",
 )
 
-SERVERS = Recipe(
+SERVER_RECIPE = Recipe(
     packages=(f"postgresql-{MAJOR}", "pgbouncer"),
     command="bash",
     path=f"/usr/lib/postgresql/{MAJOR}/bin:{IMAGE_PATH}",
     options=(
-        *(f"--dpkgopt=path-exclude={pattern}" for pattern in _UNUSED),
-        *(f'--customize-hook=chroot "$1" {command}' for command in _ADJUSTMENTS),
+        *(f"--dpkgopt=path-exclude={pattern}" for pattern in _EXCLUDED_PATHS),
+        *(f'--customize-hook=chroot "$1" {command}' for command in _SETUP_COMMANDS),
     ),
 )
 """PostgreSQL and PgBouncer share one layer, so a node unpacks it only once."""
@@ -49,10 +49,10 @@ def ensure() -> list[Image]:
         BuildError: A build failed.
     """
     return [
-        images.of_packages(POSTGRESQL, SERVERS),
-        images.of_packages(PGBOUNCER, SERVERS),
+        images.from_packages(POSTGRESQL, SERVER_RECIPE),
+        images.from_packages(PGBOUNCER, SERVER_RECIPE),
         # The operator derives its supported architectures from the file names in /operator.
-        images.of_program(
+        images.from_program(
             f"{REGISTRY}/cloudnative-pg:{cnpg.MODULE.version}",
             cnpg.ensure().manager,
             f"/operator/manager_{cnpg.MODULE.architecture}",

@@ -19,7 +19,7 @@ import yaml
 from rattler.exceptions import GatewayError, InstallerError, InvalidChannelError, SolverError
 
 from freehold_devstack import cache, progress
-from freehold_devstack.errors import DownloadError, MissingPrerequisiteError, reported
+from freehold_devstack.errors import DownloadError, MissingPrerequisiteError, exit_on_error
 
 LOCK_FILE = Path(__file__).parents[2] / "conda.lock"
 
@@ -39,7 +39,7 @@ Pins = dict[str, str]
 
 
 @dataclass(frozen=True)
-class Environment:
+class CondaEnvironment:
     """A set of packages that is installed into one folder.
 
     Attributes:
@@ -100,20 +100,20 @@ class Environment:
             MissingPrerequisiteError: the platform is not supported.
         """
         locked = _read_lock().get(self.name, {})
-        elsewhere = f"run this on {' or '.join(locked)}, for example in a virtual machine or a Debian container"
+        remedy = f"run this on {' or '.join(locked)}, for example in a virtual machine or a Debian container"
         current = _platform()
         if current not in locked:
             raise MissingPrerequisiteError(
                 f"{LOCK_FILE.name} has no {self.title} for the platform {current}",
-                f"{elsewhere}; or run `make lock-programs` to add the packages for {current}, which are untested",
+                f"{remedy}; or run `make lock-programs` to add the packages for {current}, which are untested",
             )
         library, version = platform.libc_ver()
         if current.startswith("linux") and (
             library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC)
         ):
-            found = f"{library} {version}".strip() or "another C library"
+            installed_libc = f"{library} {version}".strip() or "another C library"
             raise MissingPrerequisiteError(
-                f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {found}", elsewhere
+                f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {installed_libc}", remedy
             )
         return locked[current]
 
@@ -140,7 +140,7 @@ class Environment:
         }
 
 
-KUBERNETES = Environment(
+KUBERNETES = CondaEnvironment(
     "kubernetes",
     "Kubernetes, etcd and Helm",
     ("kubernetes-server 1.34.3.*", "kubernetes-client 1.34.3.*", "etcd 3.4.16.*", "kubernetes-helm 4.2.*"),
@@ -148,7 +148,7 @@ KUBERNETES = Environment(
     unused=("kubernetes-node",),
 )
 
-POSTGRESQL = Environment(
+POSTGRESQL = CondaEnvironment(
     "postgresql", "PostgreSQL", ("postgresql 17.*",), ("initdb", "pg_ctl", "postgres", "psql", "openssl")
 )
 
@@ -255,5 +255,5 @@ def lock() -> None:
 
 
 if __name__ == "__main__":
-    with reported():
+    with exit_on_error():
         app()

@@ -9,13 +9,13 @@ from typing import ClassVar, Self
 from freehold_devstack import build, cache, conda, progress
 from freehold_devstack.api import ApiError
 from freehold_devstack.errors import AlreadyRunningError, StartError, tail
-from freehold_devstack.instance import Instance, instances
+from freehold_devstack.instance import Instance, list_instances
 from freehold_devstack.prerequisites import Tier
-from freehold_devstack.processes import until
-from freehold_devstack.supervisor import FAILED, READY, START_SECONDS, Plan
+from freehold_devstack.processes import wait_until
+from freehold_devstack.supervisor import FAILED, READY, START_SECONDS, InstanceConfig
 
 
-def prebuilt() -> build.Binaries:
+def prebuilt_binaries() -> build.Binaries:
     """Return kube-apiserver, kube-controller-manager, etcd, kubectl and helm from conda-forge.
 
     Raises:
@@ -77,17 +77,19 @@ class ControlPlane(Instance):
     def ensure_started(self) -> bool:
         """Start the instance unless it is running, and return whether this call started it. See `start`."""
         while not self.ready:
-            plan = self._plan(self._install())
+            config = self._build_config(self._install())
             # Hold the lock until the new instance has a record. Without one, it would be removed as a killed run.
             with ExitStack() as lock:
                 lock.enter_context(cache.locked("instances"))
-                for other in instances():
+                for other in list_instances():
                     if not other.running:
                         other.state.remove()
                 if not self.running:
-                    self._launch(plan, recorded=lock.close)
+                    self._launch(config, on_recorded=lock.close)
                     return True
-            until(lambda: self.ready or not self.running, 5 * START_SECONDS, f"another process to start {self.name}")
+            wait_until(
+                lambda: self.ready or not self.running, 5 * START_SECONDS, f"another process to start {self.name}"
+            )
         return False
 
     def stop_apiserver(self) -> None:
@@ -105,22 +107,22 @@ class ControlPlane(Instance):
                 return False
             return True
 
-        until(ready, START_SECONDS, "the API server to be ready", lambda: tail(self.state.log("kube-apiserver")))
+        wait_until(ready, START_SECONDS, "the API server to be ready", lambda: tail(self.state.log("kube-apiserver")))
 
     def _install(self) -> build.Binaries:
-        return build.ensure() if self._from_source else prebuilt()
+        return build.ensure() if self._from_source else prebuilt_binaries()
 
-    def _plan(self, binaries: build.Binaries) -> Plan:
-        return Plan(self.name, self.tier, str(binaries.folder), run_pods=self._run_pods, owner=self._owner)
+    def _build_config(self, binaries: build.Binaries) -> InstanceConfig:
+        return InstanceConfig(self.name, self.tier, str(binaries.folder), run_pods=self._run_pods, owner=self._owner)
 
-    def _launch(self, plan: Plan, recorded: Callable[[], None]) -> None:
+    def _launch(self, config: InstanceConfig, on_recorded: Callable[[], None]) -> None:
         lines: list[str] = []
         try:
-            with progress.task(f"Start {self.name} ({self.tier} tier)") as show, plan.launch() as process:
+            with progress.task(f"Start {self.name} ({self.tier} tier)") as show, config.launch() as process:
                 for line in process.stdout or ():
                     lines.append(line.rstrip())
                     if self.running:
-                        recorded()
+                        on_recorded()
                     show(lines[-1])
                 if lines[-1:] != [READY]:
                     raise StartError(f"devstack {self.name} did not start:", "\n".join(lines).split(f"{FAILED}\n")[-1])

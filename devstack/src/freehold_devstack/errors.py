@@ -55,7 +55,7 @@ class AlreadyRunningError(DevstackError):
 
 
 @contextmanager
-def reported() -> Iterator[None]:
+def exit_on_error() -> Iterator[None]:
     """Print a `DevstackError` as a message, not as a traceback, and exit with code 1."""
     try:
         yield

@@ -14,12 +14,12 @@ from pathlib import Path
 
 from freehold_devstack import cache, prerequisites, progress
 from freehold_devstack.errors import BuildError
-from freehold_devstack.processes import WITH_PARENT
+from freehold_devstack.processes import DIE_WITH_PARENT
 
-FOLDER = Path(__file__).parents[2]
+MODULES_DIR = Path(__file__).parents[2]
 """Parent folder of the Go modules. It is outside src/, because the devstack runs only from a checkout."""
 
-COMPILER = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
+COMPILER_ENV = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
 """Less frequent garbage collection in the compiler, which saves a quarter of the CPU time for Kubernetes."""
 
 
@@ -44,14 +44,14 @@ class GoModule:
     @property
     def version(self) -> str:
         """The version of `main`, without the leading v."""
-        return required(self.folder, self.main)
+        return required_version(self.folder, self.main)
 
     @property
     def architecture(self) -> str:
         """The target architecture (GOARCH)."""
         return self._run("env", "GOARCH").strip()
 
-    def ensure(self, complete: Callable[[Path], None]) -> Path:
+    def ensure(self, post_build: Callable[[Path], None]) -> Path:
         """Return the folder of programs for the current sources, building them if they are not cached.
 
         Args:
@@ -70,7 +70,7 @@ class GoModule:
                 show("waiting for another build")
                 with cache.locked("build"):
                     if not built.exists():
-                        self._build(flags, built, complete, show)
+                        self._build(flags, built, post_build, show)
         return built
 
     def source(self, module: str | None = None) -> Path:
@@ -88,29 +88,29 @@ class GoModule:
         return Path(self._run("list", "-m", "-f", "{{.Dir}}", name).strip())
 
     def _build(
-        self, flags: tuple[str, ...], folder: Path, complete: Callable[[Path], None], show: Callable[[str], None]
+        self, flags: tuple[str, ...], folder: Path, post_build: Callable[[Path], None], show: Callable[[str], None]
     ) -> None:
         folder.parent.mkdir(parents=True, exist_ok=True)
         for abandoned in folder.parent.glob(".build-*"):  # left by a killed build
             shutil.rmtree(abandoned)
         with tempfile.TemporaryDirectory(dir=folder.parent, prefix=".build-") as scratch:
-            made = Path(scratch) / folder.name
-            made.mkdir()
+            output = Path(scratch) / folder.name
+            output.mkdir()
             packages = self._stream("list", "-deps", *self.packages, show=lambda _, line: show(line))
             self._stream(
-                *("build", "-v", *flags, "-o", f"{made}/", *self.packages),
+                *("build", "-v", *flags, "-o", f"{output}/", *self.packages),
                 show=lambda count, line: show(f"{count} of {len(packages)} packages: {line}"),
             )
-            complete(made)
-            made.rename(folder)
+            post_build(output)
+            output.rename(folder)
 
     @property
     def _go(self) -> str:
-        return prerequisites.go(required(self.folder, "go"))
+        return prerequisites.ensure_go(required_version(self.folder, "go"))
 
     @property
     def _environment(self) -> dict[str, str]:
-        return COMPILER | cache.of_go() | os.environ | {"CGO_ENABLED": "0"}
+        return COMPILER_ENV | cache.go_environment() | os.environ | {"CGO_ENABLED": "0"}
 
     def _run(self, *arguments: str) -> str:
         command = (self._go, *arguments)
@@ -118,7 +118,7 @@ class GoModule:
             command, cwd=self.folder, env=self._environment, capture_output=True, text=True, check=False
         )
         if result.returncode:
-            raise _failure(command, result.stderr)
+            raise _build_error(command, result.stderr)
         return result.stdout
 
     def _stream(self, *arguments: str, show: Callable[[int, str], None]) -> list[str]:
@@ -126,7 +126,7 @@ class GoModule:
         command = (self._go, *arguments)
         lines: list[str] = []
         with subprocess.Popen(
-            (*WITH_PARENT, *command),
+            (*DIE_WITH_PARENT, *command),
             cwd=self.folder,
             env=self._environment,
             stdout=subprocess.PIPE,
@@ -138,11 +138,11 @@ class GoModule:
                     lines.append(line.rstrip())
                 show(len(lines), line.rstrip())
         if process.returncode:
-            raise _failure(command, "\n".join(lines[-30:]))
+            raise _build_error(command, "\n".join(lines[-30:]))
         return lines
 
 
-def required(folder: Path, module: str) -> str:
+def required_version(folder: Path, module: str) -> str:
     """Return the version of a module, or of `go`, that go.mod requires, without the leading v.
 
     Raises:
@@ -154,7 +154,7 @@ def required(folder: Path, module: str) -> str:
     return match[1]
 
 
-def _failure(command: tuple[str, ...], output: str) -> BuildError:
+def _build_error(command: tuple[str, ...], output: str) -> BuildError:
     return BuildError(
         f"`{' '.join(command)}` failed:\n{output.strip()}",
         "modules come from the proxy that `go env GOPROXY` names: see that it can be reached, then run this again",

@@ -16,7 +16,7 @@ from freehold_devstack.build import Binaries
 from freehold_devstack.errors import BuildError
 from freehold_devstack.node import PAUSE_IMAGE
 from freehold_devstack.prerequisites import Tier
-from freehold_devstack.processes import WITH_PARENT
+from freehold_devstack.processes import DIE_WITH_PARENT
 
 BASE_REPOSITORY = "localhost/freehold/base"
 BASE_RELEASE = "trixie"
@@ -42,7 +42,7 @@ SOURCES = {
 }
 """Additional files and folders that each image depends on."""
 
-KEPT = 4
+MAX_CACHED_ARCHIVES = 4
 """Archives kept in the cache per target. Other checkouts and the upgrade test's old release need their own."""
 
 CERTIFICATES = "/etc/ssl/certs"
@@ -52,7 +52,7 @@ APT_SOURCES = (Path("/etc/apt/sources.list.d/debian.sources"), Path("/etc/apt/so
 
 IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-PRIVATE = (*WITH_PARENT, "unshare", "--mount", "--")
+PRIVATE_MOUNTS = (*DIE_WITH_PARENT, "unshare", "--mount", "--")
 """Prefix for commands that mount. Neither they nor their mounts outlive this process, even if it is killed."""
 
 
@@ -85,7 +85,7 @@ class Recipe:
     options: tuple[str, ...] = ()
 
 
-def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
+def project_images(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
     """Return the images `freehold/TARGET:VERSION` of the Dockerfile, rebuilding those whose inputs have changed.
 
     Args:
@@ -99,7 +99,7 @@ def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | No
     prerequisites.ensure(Tier.CLUSTER)
     version = tomllib.loads((repository / "shared/pyproject.toml").read_text())["project"]["version"]
     label = f"org.opencontainers.image.version={tag}" if tag else ""
-    return [_cached(repository, target, f"freehold/{target}:{tag or version}", label) for target in targets]
+    return [_ensure_target(repository, target, f"freehold/{target}:{tag or version}", label) for target in targets]
 
 
 def build(repository: Path, target: str, image: Image, *options: str, label: str = "") -> None:
@@ -111,15 +111,15 @@ def build(repository: Path, target: str, image: Image, *options: str, label: str
         BuildError: The build failed.
     """
     file = repository / "Dockerfile"
-    base, settings = _base(file.read_text()), _settings(file.read_text())
+    base, build_args = _base_image(file.read_text()), _build_args(file.read_text())
     with progress.task(f"image {image.reference}") as show, cache.locked("images"):
         show(f"base image {base}")
-        _ensure(base, Recipe(BASE_PACKAGES, "python3"))
+        _ensure_in_storage(base, Recipe(BASE_PACKAGES, "python3"))
         show("building")
         _buildah(
             *("bud", "--layers", "--pull-never", "--network", "host", "--timestamp", "0", *options),
             *("--volume", f"{CERTIFICATES}:{CERTIFICATES}:ro"),
-            *(part for setting in (f"BASE={base}", *settings) for part in ("--build-arg", setting)),
+            *(part for build_arg in (f"BASE={base}", *build_args) for part in ("--build-arg", build_arg)),
             *("--target", target, "--tag", image.reference, "--file", str(file), str(repository)),
         )
         if label:
@@ -130,16 +130,16 @@ def build(repository: Path, target: str, image: Image, *options: str, label: str
         _export(image)
 
 
-def pause(binaries: Binaries, reference: str = PAUSE_IMAGE) -> Image:
+def pause_image(binaries: Binaries, reference: str = PAUSE_IMAGE) -> Image:
     """Return the pause image, which holds a pod's namespaces open.
 
     Raises:
         BuildError: buildah failed.
     """
-    return of_program(reference, binaries.pause, "/pause")
+    return from_program(reference, binaries.pause, "/pause")
 
 
-def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
+def from_program(reference: str, program: Path, path: str, *links: str) -> Image:
     """Return an image whose entrypoint is a single statically linked program.
 
     Args:
@@ -151,7 +151,7 @@ def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
         BuildError: buildah failed.
     """
 
-    def make() -> None:
+    def create() -> None:
         with tempfile.TemporaryDirectory(dir=_folder()) as root:
             file = Path(root + path)
             file.parent.mkdir(parents=True, exist_ok=True)
@@ -162,63 +162,63 @@ def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
                 Path(root + link).symlink_to(path)
             _commit(reference, Path(root), "--entrypoint", f'["{path}"]')
 
-    return _once(reference, (program, path, *links), make)
+    return _build_once(reference, (program, path, *links), create)
 
 
-def of_packages(reference: str, recipe: Recipe) -> Image:
+def from_packages(reference: str, recipe: Recipe) -> Image:
     """Return a substitute for a public image, built from Debian packages. Without Debian, pull the public image.
 
     Raises:
         BuildError: The build or the pull failed.
     """
 
-    def make() -> None:
-        stand_in = f"localhost/devstack/{cache.key(BASE_RELEASE, repr(recipe))}:1"
-        source = stand_in if _debian_sources() else reference
-        _ensure(source, recipe)
+    def create() -> None:
+        substitute = f"localhost/devstack/{cache.key(BASE_RELEASE, repr(recipe))}:1"
+        source = substitute if _debian_sources() else reference
+        _ensure_in_storage(source, recipe)
         _buildah("tag", source, reference)
 
-    return _once(reference, (BASE_RELEASE, repr(recipe)), make)
+    return _build_once(reference, (BASE_RELEASE, repr(recipe)), create)
 
 
-def _once(reference: str, inputs: Sequence[str | Path], make: Callable[[], None]) -> Image:
+def _build_once(reference: str, inputs: Sequence[str | Path], create: Callable[[], None]) -> Image:
     name = reference.rpartition("/")[2].partition(":")[0]
     image = Image(reference, _folder() / f"{name}-{cache.key(reference, *inputs)}.tar")
     if not image.archive.exists():
         with progress.task(f"image {reference}"), cache.locked("images"):
-            make()
+            create()
             _export(image)
     return image
 
 
-def _cached(repository: Path, target: str, reference: str, label: str) -> Image:
+def _ensure_target(repository: Path, target: str, reference: str, label: str) -> Image:
     dockerfile = (repository / "Dockerfile").read_text()
     inputs = [path for name in (*INPUTS, *SOURCES[target]) if (path := repository / name).exists()]
-    key = cache.key(reference + label, _base(dockerfile), *_settings(dockerfile), *inputs)
+    key = cache.key(reference + label, _base_image(dockerfile), *_build_args(dockerfile), *inputs)
     image = Image(reference, _folder() / f"{target}-{key}.tar")
     if not image.archive.exists():
         build(repository, target, image, label=label)
     image.archive.touch()
-    _forget_older(target)
+    _prune_archives(target)
     return image
 
 
-def _settings(dockerfile: str) -> list[str]:
+def _build_args(dockerfile: str) -> list[str]:
     """Return the environment variables (package index, certificates) that the Dockerfile declares as ARG."""
     names = sorted(set(re.findall(r"^ARG (\w+)$", dockerfile, re.MULTILINE)))
     return [f"{name}={os.environ[name]}" for name in names if name in os.environ]
 
 
-def _base(dockerfile: str) -> str:
+def _base_image(dockerfile: str) -> str:
     """Return the base image of all stages: a local one on Debian, otherwise the Dockerfile's default."""
     match = re.search(r"^ARG BASE=(\S+)$", dockerfile, re.MULTILINE)
     if match is None:
         raise BuildError("the Dockerfile has no `ARG BASE=IMAGE`", "name there the image that all stages begin with")
-    made = f"{BASE_REPOSITORY}:{cache.key(BASE_RELEASE, *BASE_PACKAGES, IMAGE_PATH)}"
-    return match[1] if _debian_sources() is None else made
+    local_base = f"{BASE_REPOSITORY}:{cache.key(BASE_RELEASE, *BASE_PACKAGES, IMAGE_PATH)}"
+    return match[1] if _debian_sources() is None else local_base
 
 
-def _ensure(base: str, recipe: Recipe) -> None:
+def _ensure_in_storage(base: str, recipe: Recipe) -> None:
     if _buildah("images", "--quiet", "--filter", f"reference={base}"):
         return
     if sources := _debian_sources():
@@ -233,20 +233,20 @@ def _pull(base: str) -> None:
     except BuildError as error:
         raise BuildError(
             f"{base} could not be pulled, and is made here only on Debian, of the packages that apt knows:\n{error}",
-            f"see that its registry can be reached; or save it elsewhere and load it here: {' '.join(_storage())} "
+            f"see that its registry can be reached; or save it elsewhere and load it here: {' '.join(_buildah_command())} "
             f"pull docker-archive:FILE",
         ) from error
 
 
 def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
     with tempfile.TemporaryDirectory(dir=_folder()) as scratch:
-        archive, moved = Path(scratch) / "root.tar", Path(scratch) / sources.name
-        moved.write_text(re.sub(rf"\b{_codename()}\b", BASE_RELEASE, sources.read_text()))
+        archive, release_sources = Path(scratch) / "root.tar", Path(scratch) / sources.name
+        release_sources.write_text(re.sub(rf"\b{_codename()}\b", BASE_RELEASE, sources.read_text()))
         _run(
             *("mmdebstrap", "--quiet", "--variant=minbase", f"--include={','.join(recipe.packages)}", *recipe.options),
             # The machine's clock or mirror may be out of date relative to the Debian archive.
             *("--aptopt=Acquire::Check-Valid-Until false", "--aptopt=Acquire::Check-Date false"),
-            *(BASE_RELEASE, str(archive), str(moved)),
+            *(BASE_RELEASE, str(archive), str(release_sources)),
         )
         _commit(base, archive, "--env", f"PATH={recipe.path}", "--cmd", recipe.command)
 
@@ -279,8 +279,8 @@ def _export(image: Image) -> None:
     partial.rename(image.archive)
 
 
-def _forget_older(target: str) -> None:
-    for path in sorted(_folder().glob(f"{target}-*.tar"), key=lambda path: path.stat().st_mtime)[:-KEPT]:
+def _prune_archives(target: str) -> None:
+    for path in sorted(_folder().glob(f"{target}-*.tar"), key=lambda path: path.stat().st_mtime)[:-MAX_CACHED_ARCHIVES]:
         path.unlink(missing_ok=True)
 
 
@@ -290,19 +290,19 @@ def _folder() -> Path:
     return folder
 
 
-def _storage() -> tuple[str, ...]:
+def _buildah_command() -> tuple[str, ...]:
     root = cache.folder() / "containers"
     driver = "overlay" if prerequisites.overlays(_folder()) else "vfs"
     return ("buildah", "--root", str(root / "storage"), "--runroot", str(root / "run"), "--storage-driver", driver)
 
 
 def _buildah(*arguments: str) -> str:
-    return _run(*_storage(), *arguments).strip()
+    return _run(*_buildah_command(), *arguments).strip()
 
 
 def _run(*command: str) -> str:
     result = subprocess.run(
-        (*PRIVATE, *command),
+        (*PRIVATE_MOUNTS, *command),
         env=os.environ | {"BUILDAH_ISOLATION": "chroot", "PATH": prerequisites.SYSTEM_PATH},
         capture_output=True,
         text=True,

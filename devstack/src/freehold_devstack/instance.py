@@ -13,14 +13,14 @@ from functools import cached_property
 from pathlib import Path
 
 from freehold_devstack import cache, pki, state
-from freehold_devstack.api import Api
+from freehold_devstack.api import ApiClient
 from freehold_devstack.build import Binaries
 from freehold_devstack.errors import COMMAND, DevstackError, NotRunningError, tail
 from freehold_devstack.kubernetes import LOOPBACK
 from freehold_devstack.node import CLONE_NEWNET, HUB_ADDRESS
 from freehold_devstack.prerequisites import Tier
-from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, until
-from freehold_devstack.state import Component, Record, State
+from freehold_devstack.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV, wait_until
+from freehold_devstack.state import Component, InstanceRecord, InstanceState
 
 TOKEN_SECONDS = 365 * 24 * 3600
 """Lifetime of service account tokens. Nothing renews them, and an instance may be kept running."""
@@ -43,10 +43,10 @@ class Instance:
         self.name = name or f"devstack-{secrets.token_hex(3)}"
         if not re.fullmatch(r"[a-z0-9][a-z0-9-]{0,39}", self.name):
             raise DevstackError(f"{self.name!r} is no name for a devstack", "use up to 40 of a-z, 0-9 and hyphen")
-        self.state = State(self.name)
+        self.state = InstanceState(self.name)
 
     @property
-    def record(self) -> Record:
+    def record(self) -> InstanceRecord:
         """The record that the supervisor wrote at startup.
 
         Raises:
@@ -97,8 +97,8 @@ class Instance:
     def kubeconfig_for(self, namespace: str, service_account: str) -> Path:
         """Write and return a kubeconfig with a service account token from the TokenRequest API."""
         account = f"/api/v1/namespaces/{namespace}/serviceaccounts/{service_account}"
-        answer = self.api.request("POST", f"{account}/token", {"spec": {"expirationSeconds": TOKEN_SECONDS}})
-        token = answer.json()["status"]["token"]
+        response = self.api.request("POST", f"{account}/token", {"spec": {"expirationSeconds": TOKEN_SECONDS}})
+        token = response.json()["status"]["token"]
         path = self.state.directory / f"{namespace}.{service_account}.kubeconfig"
         path.write_text(pki.kubeconfig(self.server, self.ca.read_bytes(), token, namespace))
         return path
@@ -133,17 +133,17 @@ class Instance:
         return arguments if self._network is None else ("nsenter", f"--net={self._network}", "--", *arguments)
 
     @contextmanager
-    def joined(self) -> Iterator[None]:
+    def enter_network(self) -> Iterator[None]:
         """Move the calling thread into the instance's network. Threads and processes that it starts inherit it."""
         if self._network is None:
             yield
             return
-        with Path("/proc/thread-self/ns/net").open("rb") as own, self._network.open("rb") as other:
-            _set_network(other.fileno())
+        with Path("/proc/thread-self/ns/net").open("rb") as original, self._network.open("rb") as target:
+            _set_network(target.fileno())
             try:
                 yield
             finally:
-                _set_network(own.fileno())
+                _set_network(original.fileno())
 
     def kubectl(
         self,
@@ -162,11 +162,11 @@ class Instance:
         return self._run((self.binaries.path("kubectl"), *arguments), input, check=check)
 
     @cached_property
-    def api(self) -> Api:
+    def api(self) -> ApiClient:
         """API client with administrator rights."""
-        return Api.connect(self.server, self.ca.parent)
+        return ApiClient.connect(self.server, self.ca.parent)
 
-    def await_definitions(self) -> None:
+    def wait_for_crds(self) -> None:
         """Wait until all CRDs are established. `kubectl wait` would fail on a CRD that has no conditions yet.
 
         Raises:
@@ -174,11 +174,14 @@ class Instance:
         """
 
         def established() -> bool:
-            listed = self.api.items("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")
-            told = (each["status"].get("conditions") or () for each in listed)
-            return all(("Established", "True") in ((one["type"], one["status"]) for one in each) for each in told)
+            crds = self.api.items("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")
+            conditions = (each["status"].get("conditions") or () for each in crds)
+            return all(
+                ("Established", "True") in ((condition["type"], condition["status"]) for condition in each)
+                for each in conditions
+            )
 
-        until(established, 120, "all CustomResourceDefinitions to be established")
+        wait_until(established, 120, "all CustomResourceDefinitions to be established")
 
     def helm(self, *arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:
         """Run helm as administrator; see `kubectl`."""
@@ -195,7 +198,7 @@ class Instance:
         """
         with (log or Path(os.devnull)).open("ab") as output:
             return subprocess.Popen(
-                (*WITH_PARENT, *self.command(*arguments)),
+                (*DIE_WITH_PARENT, *self.command(*arguments)),
                 env=os.environ | dict(env or {}),
                 stdin=subprocess.DEVNULL,
                 stdout=output,
@@ -210,7 +213,7 @@ class Instance:
         """
         self.state.save_component(component)
         self.record.supervisor.signal(signal.SIGHUP)
-        until(
+        wait_until(
             lambda: (self.state.process(component.name) is not None) is component.wanted,
             10,
             f"{component.name} to {'start' if component.wanted else 'stop'}",
@@ -242,7 +245,7 @@ class Instance:
         return Path(f"/proc/{record.supervisor.pid}/ns/net") if record.tier is Tier.CLUSTER else None
 
     def _run(self, command: tuple[str, ...], text: str | None, *, check: bool) -> subprocess.CompletedProcess[str]:
-        environment = GO_RUNTIME | self.process_environment
+        environment = GO_RUNTIME_ENV | self.process_environment
         try:
             return subprocess.run(
                 self.command(*command), input=text, capture_output=True, text=True, env=environment, check=check
@@ -252,13 +255,13 @@ class Instance:
             raise
 
 
-def instances() -> list[Instance]:
+def list_instances() -> list[Instance]:
     """Return all instances that have a state folder, running or not."""
     return [Instance(path.name) for path in sorted(state.folder().glob("*"))]
 
 
 @dataclass(frozen=True)
-class Ended:
+class StoppedInstance:
     """An instance that was stopped.
 
     Attributes:
@@ -269,32 +272,32 @@ class Ended:
     killed: bool
 
 
-def end(name: str | None = None) -> list[Ended]:
+def stop_instances(name: str | None = None) -> list[StoppedInstance]:
     """Stop instances, clean up after killed runs, and return both.
 
     Args:
         name: The instance to stop. By default, all except those whose owner, such as a test run, is still alive.
     """
-    ended = []
+    stopped = []
     with cache.locked("instances"):  # a starting instance has no record yet, and would count as killed
-        for instance in instances():
+        for instance in list_instances():
             record = instance.state.record()
             owned = record is not None and record.owner is not None and record.owner.alive
             killed = not instance.running
             if killed or (instance.name == name if name else not owned):
                 instance.stop()
-                ended.append(Ended(instance.name, killed))
-    return ended
+                stopped.append(StoppedInstance(instance.name, killed))
+    return stopped
 
 
-def choose(name: str | None) -> Instance:
+def select_instance(name: str | None) -> Instance:
     """Return the running instance with this name, or the only running instance if `name` is None.
 
     Raises:
         NotRunningError: No such instance is running.
         DevstackError: Several instances are running.
     """
-    running = [instance for instance in instances() if instance.running and name in (None, instance.name)]
+    running = [instance for instance in list_instances() if instance.running and name in (None, instance.name)]
     if not running:
         raise NotRunningError(name or "any")
     if len(running) > 1:

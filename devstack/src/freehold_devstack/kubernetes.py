@@ -38,7 +38,7 @@ EGRESS_CONFIGURATION = {
 
 
 @dataclass(frozen=True)
-class Ports:
+class ControlPlanePorts:
     """The TCP ports of one control plane."""
 
     etcd: int
@@ -49,7 +49,7 @@ class Ports:
 
 
 @dataclass(frozen=True)
-class Layout:
+class ControlPlaneLayout:
     """File locations and addresses of one control plane.
 
     Attributes:
@@ -60,7 +60,7 @@ class Layout:
     binaries: Binaries
     directory: Path
     address: str
-    ports: Ports
+    ports: ControlPlanePorts
     process_node: bool = False
 
     @property
@@ -107,14 +107,14 @@ class Layout:
 
     def api_server(self) -> tuple[str, ...]:
         """Return the command for the API server, with RBAC, service account tokens and direct routing to webhooks."""
-        alone = self.address == LOOPBACK
+        without_nodes = self.address == LOOPBACK
         flags = {
             "etcd-servers": ETCD_SOCKET,
             "secure-port": self.ports.api_server,
-            "bind-address": LOOPBACK if alone else ALL_INTERFACES,
+            "bind-address": LOOPBACK if without_nodes else ALL_INTERFACES,
             # Loopback is not a valid endpoint, and without this flag the machine's interfaces are searched.
-            "advertise-address": API_SERVICE if alone else self.address,
-            "endpoint-reconciler-type": "none" if alone else "lease",
+            "advertise-address": API_SERVICE if without_nodes else self.address,
+            "endpoint-reconciler-type": "none" if without_nodes else "lease",
             "tls-cert-file": self.pki / "server.crt",
             "tls-private-key-file": self.pki / "server.key",
             "client-ca-file": self.pki / "ca.crt",
@@ -205,11 +205,13 @@ def cert_manager_webhooks(port: int) -> dict[str, object]:
     return {"apiVersion": "v1", "kind": "List", "items": items}
 
 
-def _webhook(verb: str, port: int, groups: list[str], operations: list[str], resources: str) -> dict[str, object]:
-    path = {"Validating": "validate", "Mutating": "mutate"}[verb]
+def _webhook(
+    webhook_type: str, port: int, groups: list[str], operations: list[str], resources: str
+) -> dict[str, object]:
+    path = {"Validating": "validate", "Mutating": "mutate"}[webhook_type]
     return {
         "apiVersion": "admissionregistration.k8s.io/v1",
-        "kind": f"{verb}WebhookConfiguration",
+        "kind": f"{webhook_type}WebhookConfiguration",
         "metadata": {
             "name": "cert-manager-webhook",
             "annotations": {"cert-manager.io/inject-ca-from-secret": "cert-manager/cert-manager-webhook-ca"},

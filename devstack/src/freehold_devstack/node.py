@@ -18,7 +18,7 @@ import yaml
 
 from freehold_devstack import cgroups
 from freehold_devstack.prerequisites import SYSTEM_PATH, overlays
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 
 CLONE_NEWNET = 0x40000000
 """The flag for a network namespace in unshare(2) and setns(2)."""
@@ -34,7 +34,7 @@ CLUSTER_DNS = HUB_ADDRESS
 REGISTRY_PORT = 5000
 PAUSE_IMAGE = "devstack/pause:1"
 
-HOME = Path("/run/node")
+NODE_DIR = Path("/run/node")
 """Mount point of the node's folder inside the node. It is short because socket paths are limited."""
 
 VOLUMES = Path("/run/volumes")
@@ -44,7 +44,7 @@ BINARIES = Path("/run/kubernetes")
 CNI_PLUGINS = Path("/usr/lib/cni")
 CONTAINERD_SOCKET = Path("/run/containerd/containerd.sock")
 
-CUT = "ip cut"
+ISOLATION_TABLE = "ip cut"
 """The nftables table that exists while a node is isolated."""
 
 KERNEL_SETTINGS = {
@@ -67,7 +67,7 @@ server = "http://{HUB_ADDRESS}:{REGISTRY_PORT}"
 
 
 @dataclass(frozen=True)
-class Node:
+class NodeConfig:
     """Configuration of one node.
 
     Attributes:
@@ -112,25 +112,41 @@ def main() -> None:
     """Run one of the two stages of a node."""
     match sys.argv[1:]:
         case ["plug-in", network, description]:
-            node = Node(**json.loads(description))
-            plug_in(node, f"/proc/{network}/ns/net")
+            node = NodeConfig(**json.loads(description))
+            connect_to_hub(node, f"/proc/{network}/ns/net")
             cgroups.create(node.cgroup)
             namespaces = ("--mount", "--pid", "--uts", "--ipc", "--fork", "--kill-child", "--mount-proc")
             command = ("unshare", *namespaces, "--", *_python("run", description))
             os.execvp(command[0], command)  # noqa: S606 - no shell is wanted
         case ["run", description]:
-            run(Node(**json.loads(description)))
+            run(NodeConfig(**json.loads(description)))
         case _:
             sys.exit("usage: node plug-in NETWORK_PID NODE | run NODE")
 
 
-def plug_in(node: Node, network: str) -> None:
+def connect_to_hub(node: NodeConfig, network: str) -> None:
     """Connect this process's new network namespace to the hub with a veth pair."""
     port = f"port{node.index}"
     hub = ("nsenter", f"--net={network}", "--")
-    here = f"/proc/{os.getpid()}/ns/net"
+    own_network = f"/proc/{os.getpid()}/ns/net"
     subprocess.run((*hub, "ip", "link", "delete", port), check=False, stderr=subprocess.DEVNULL)  # stale after a kill
-    _run(*hub, "ip", "link", "add", port, "up", "master", HUB, "type", "veth", "peer", "name", "eth0", "netns", here)
+    _run(
+        *hub,
+        "ip",
+        "link",
+        "add",
+        port,
+        "up",
+        "master",
+        HUB,
+        "type",
+        "veth",
+        "peer",
+        "name",
+        "eth0",
+        "netns",
+        own_network,
+    )
     _run("ip", "link", "set", "lo", "up")
     _run("ip", "address", "add", f"{node.address}/24", "dev", "eth0")
     _run("ip", "link", "set", "eth0", "up")
@@ -139,36 +155,36 @@ def plug_in(node: Node, network: str) -> None:
     Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
 
 
-def run(node: Node) -> None:
+def run(node: NodeConfig) -> None:
     """Run as PID 1: start the node's programs and reap orphans. Exit, stopping the node, if a program exits."""
     socket.sethostname(node.name)
     mount_private(node)
-    for path, text in files(node):
+    for path, text in configuration_files(node):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
     environment = os.environ | {"PATH": SYSTEM_PATH, "TMPDIR": "/run/tmp"}
-    containerd = _start("containerd", ("containerd", "--config", f"{HOME}/containerd.toml"), environment)
-    until(CONTAINERD_SOCKET.exists, 30, "containerd to listen")
+    containerd = _start("containerd", ("containerd", "--config", f"{NODE_DIR}/containerd.toml"), environment)
+    wait_until(CONTAINERD_SOCKET.exists, 30, "containerd to listen")
     kubelet = (
         f"{BINARIES}/bin/kubelet",
-        f"--config={HOME}/kubelet.yaml",
-        f"--kubeconfig={HOME}/kubelet.kubeconfig",
+        f"--config={NODE_DIR}/kubelet.yaml",
+        f"--kubeconfig={NODE_DIR}/kubelet.kubeconfig",
         f"--hostname-override={node.name}",
         f"--node-ip={node.address}",
-        f"--root-dir={HOME}/kubelet",
-        f"--cert-dir={HOME}/pki",
+        f"--root-dir={NODE_DIR}/kubelet",
+        f"--cert-dir={NODE_DIR}/pki",
     )
-    proxy = (f"{BINARIES}/bin/kube-proxy", f"--config={HOME}/proxy.yaml")
+    proxy = (f"{BINARIES}/bin/kube-proxy", f"--config={NODE_DIR}/proxy.yaml")
     programs = [containerd, _start("kubelet", kubelet, environment), _start("kube-proxy", proxy, environment)]
-    numbers = [program.pid for program in programs]
-    while (ended := os.wait()[0]) not in numbers:
+    pids = [program.pid for program in programs]
+    while (exited_pid := os.wait()[0]) not in pids:
         pass
-    sys.exit(f"{programs[numbers.index(ended)].args!r} has ended")
+    sys.exit(f"{programs[pids.index(exited_pid)].args!r} has ended")
 
 
-def mount_private(node: Node) -> None:
+def mount_private(node: NodeConfig) -> None:
     """Mount tmpfs over the paths that containerd and the kubelet write to, and bind-mount the node's folders."""
-    bound = {HOME: node.directory, VOLUMES: node.volumes, BINARIES: node.binaries}
+    bound = {NODE_DIR: node.directory, VOLUMES: node.volumes, BINARIES: node.binaries}
     run = Path(node.directory) / "run"  # moved to /run later, which may contain the bind sources
     run.mkdir(exist_ok=True)
     _mount("-t", "tmpfs", "tmpfs", str(run))
@@ -179,35 +195,35 @@ def mount_private(node: Node) -> None:
     _mount("--move", str(run), "/run")
     _mount("-t", "tmpfs", "tmpfs", "/var")
     for setting, value in KERNEL_SETTINGS.items():
-        file = HOME / "kernel" / setting.replace("/", ".")
+        file = NODE_DIR / "kernel" / setting.replace("/", ".")
         file.parent.mkdir(exist_ok=True)
         file.write_text(f"{value}\n")
         _mount("--bind", str(file), f"/proc/sys/{setting}")
     _mount("--make-rshared", "/")  # volumes may request mount propagation
 
 
-def files(node: Node) -> Iterator[tuple[Path, str]]:
+def configuration_files(node: NodeConfig) -> Iterator[tuple[Path, str]]:
     """Yield the path inside the node and the content of each configuration file."""
-    yield HOME / "containerd.toml", containerd_configuration("overlayfs" if overlays(HOME) else "native")
-    yield HOME / "registries/_default/hosts.toml", REGISTRIES
-    yield HOME / "cni/10-bridge.conflist", json.dumps(network(node))
-    yield HOME / "resolv.conf", f"nameserver {CLUSTER_DNS}\n"
-    yield HOME / "kubelet.yaml", yaml.safe_dump(kubelet_configuration(node))
-    yield HOME / "proxy.yaml", yaml.safe_dump(proxy_configuration(node), default_flow_style=False)
+    yield NODE_DIR / "containerd.toml", containerd_configuration("overlayfs" if overlays(NODE_DIR) else "native")
+    yield NODE_DIR / "registries/_default/hosts.toml", REGISTRIES
+    yield NODE_DIR / "cni/10-bridge.conflist", json.dumps(cni_configuration(node))
+    yield NODE_DIR / "resolv.conf", f"nameserver {CLUSTER_DNS}\n"
+    yield NODE_DIR / "kubelet.yaml", yaml.safe_dump(kubelet_configuration(node))
+    yield NODE_DIR / "proxy.yaml", yaml.safe_dump(proxy_configuration(node), default_flow_style=False)
 
 
 def containerd_configuration(snapshotter: str) -> str:
     """Return containerd's configuration, which uses the node's folder and the instance's registry."""
     return f"""\
 version = 2
-root = "{HOME}/containerd"
+root = "{NODE_DIR}/containerd"
 state = "/run/containerd"
 
 [grpc]
   address = "{CONTAINERD_SOCKET}"
 
 [plugins."io.containerd.internal.v1.opt"]
-  path = "{HOME}/opt"
+  path = "{NODE_DIR}/opt"
 
 [plugins."io.containerd.grpc.v1.cri"]
   sandbox_image = "{PAUSE_IMAGE}"
@@ -218,15 +234,15 @@ state = "/run/containerd"
     snapshotter = "{snapshotter}"
 
   [plugins."io.containerd.grpc.v1.cri".registry]
-    config_path = "{HOME}/registries"
+    config_path = "{NODE_DIR}/registries"
 
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "{CNI_PLUGINS}"
-    conf_dir = "{HOME}/cni"
+    conf_dir = "{NODE_DIR}/cni"
 """
 
 
-def network(node: Node) -> Mapping[str, object]:
+def cni_configuration(node: NodeConfig) -> Mapping[str, object]:
     """Return the CNI configuration: one bridge per node, without NAT."""
     return {
         "cniVersion": "0.4.0",
@@ -248,23 +264,23 @@ def network(node: Node) -> Mapping[str, object]:
     }
 
 
-def cut(sparing: int | None) -> str:
+def isolation_rules(allowed_port: int | None) -> str:
     """Return nftables rules that drop all traffic between a node and the hub, except to `allowed_port`."""
-    rules = [f"add table {CUT}"]
+    rules = [f"add table {ISOLATION_TABLE}"]
     for hook, interface, port in (("prerouting", "iifname", "sport"), ("postrouting", "oifname", "dport")):
-        rules.append(f"add chain {CUT} {hook} {{ type filter hook {hook} priority filter; }}")
-        if sparing is not None:
-            rules.append(f"add rule {CUT} {hook} tcp {port} {sparing} accept")
-        rules.append(f"add rule {CUT} {hook} {interface} eth0 drop")
+        rules.append(f"add chain {ISOLATION_TABLE} {hook} {{ type filter hook {hook} priority filter; }}")
+        if allowed_port is not None:
+            rules.append(f"add rule {ISOLATION_TABLE} {hook} tcp {port} {allowed_port} accept")
+        rules.append(f"add rule {ISOLATION_TABLE} {hook} {interface} eth0 drop")
     return "\n".join(rules)
 
 
-def kubelet_configuration(node: Node) -> Mapping[str, object]:
+def kubelet_configuration(node: NodeConfig) -> Mapping[str, object]:
     """Return the kubelet's configuration: its own cgroup root, no disk thresholds, and frequent heartbeats."""
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "kind": "KubeletConfiguration",
-        **({} if cgroups.unified() else {"failCgroupV1": False}),
+        **({} if cgroups.is_unified() else {"failCgroupV1": False}),
         "cgroupDriver": "cgroupfs",
         "cgroupRoot": f"/{node.cgroup}",
         "enforceNodeAllocatable": [],
@@ -272,15 +288,15 @@ def kubelet_configuration(node: Node) -> Mapping[str, object]:
         "authentication": {
             "anonymous": {"enabled": False},
             "webhook": {"enabled": True},
-            "x509": {"clientCAFile": f"{HOME}/ca.crt"},
+            "x509": {"clientCAFile": f"{NODE_DIR}/ca.crt"},
         },
         "authorization": {"mode": "Webhook"},
         "clusterDNS": [CLUSTER_DNS],
         "clusterDomain": "cluster.local",
-        "resolvConf": f"{HOME}/resolv.conf",
+        "resolvConf": f"{NODE_DIR}/resolv.conf",
         "containerRuntimeEndpoint": f"unix://{CONTAINERD_SOCKET}",
-        "volumePluginDir": f"{HOME}/volume-plugins",
-        "podLogsDir": f"{HOME}/logs",
+        "volumePluginDir": f"{NODE_DIR}/volume-plugins",
+        "podLogsDir": f"{NODE_DIR}/logs",
         "failSwapOn": False,
         "protectKernelDefaults": False,
         "evictionHard": {
@@ -298,23 +314,23 @@ def kubelet_configuration(node: Node) -> Mapping[str, object]:
     }
 
 
-def proxy_configuration(node: Node) -> Mapping[str, object]:
+def proxy_configuration(node: NodeConfig) -> Mapping[str, object]:
     """Return kube-proxy's configuration: nftables mode, without changing the machine's conntrack limits."""
     return {
         "apiVersion": "kubeproxy.config.k8s.io/v1alpha1",
         "kind": "KubeProxyConfiguration",
         "mode": "nftables",
         "hostnameOverride": node.name,
-        "clientConnection": {"kubeconfig": f"{HOME}/proxy.kubeconfig"},
+        "clientConnection": {"kubeconfig": f"{NODE_DIR}/proxy.kubeconfig"},
         "clusterCIDR": POD_SUBNET,
         "conntrack": {"maxPerCore": 0, "min": 0, "tcpEstablishedTimeout": "0s", "tcpCloseWaitTimeout": "0s"},
     }
 
 
 def _start(name: str, command: tuple[str, ...], environment: Mapping[str, str]) -> subprocess.Popen[bytes]:
-    with (HOME / f"{name}.log").open("ab") as log:
+    with (NODE_DIR / f"{name}.log").open("ab") as log:
         return subprocess.Popen(
-            command, cwd=HOME, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT
+            command, cwd=NODE_DIR, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT
         )
 
 

@@ -22,7 +22,7 @@ Key = ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey
 
 
 @dataclass(frozen=True)
-class Pair:
+class CertificatePair:
     """A certificate and its private key, both PEM."""
 
     certificate: bytes
@@ -41,17 +41,17 @@ class Pair:
         return cls((folder / f"{name}.crt").read_bytes(), (folder / f"{name}.key").read_bytes())
 
 
-class Authority:
+class LocalCA:
     """A disposable certificate authority."""
 
-    def __init__(self, known: Pair | None = None) -> None:
+    def __init__(self, existing: CertificatePair | None = None) -> None:
         """Load the CA from `existing`, or generate a new one."""
-        if known is not None:
-            key = serialization.load_pem_private_key(known.key, None)
+        if existing is not None:
+            key = serialization.load_pem_private_key(existing.key, None)
             if not isinstance(key, ec.EllipticCurvePrivateKey):
                 raise TypeError(f"an authority's key is an EC key, not a {type(key).__name__}")
-            self._key, self.pair = key, known
-            self._subject = x509.load_pem_x509_certificate(known.certificate).subject
+            self._key, self.pair = key, existing
+            self._subject = x509.load_pem_x509_certificate(existing.certificate).subject
             return
         self._key = ec.generate_private_key(ec.SECP256R1())
         name = _name("devstack-ca")
@@ -63,7 +63,7 @@ class Authority:
             .sign(self._key, hashes.SHA256())
         )
         self._subject = certificate.subject
-        self.pair = Pair(certificate.public_bytes(serialization.Encoding.PEM), private_pem(self._key))
+        self.pair = CertificatePair(certificate.public_bytes(serialization.Encoding.PEM), private_pem(self._key))
 
     def issue(
         self,
@@ -73,7 +73,7 @@ class Authority:
         names: Sequence[str] = (),
         key: Key | None = None,
         valid: tuple[datetime, datetime] | None = None,
-    ) -> Pair:
+    ) -> CertificatePair:
         """Issue a certificate for both server and client authentication.
 
         Args:
@@ -98,7 +98,7 @@ class Authority:
                 x509.SubjectAlternativeName([_general_name(n) for n in names]), critical=False
             )
         certificate = builder.sign(self._key, hashes.SHA256())
-        return Pair(certificate.public_bytes(serialization.Encoding.PEM), private_pem(key))
+        return CertificatePair(certificate.public_bytes(serialization.Encoding.PEM), private_pem(key))
 
 
 def private_pem(key: Key | None = None) -> bytes:
@@ -108,7 +108,7 @@ def private_pem(key: Key | None = None) -> bytes:
     )
 
 
-def kubeconfig(server: str, ca: bytes, credentials: Pair | str, namespace: str = "default") -> str:
+def kubeconfig(server: str, ca: bytes, credentials: CertificatePair | str, namespace: str = "default") -> str:
     """Return a self-contained kubeconfig.
 
     Args:
@@ -118,7 +118,7 @@ def kubeconfig(server: str, ca: bytes, credentials: Pair | str, namespace: str =
         namespace: The default namespace.
     """
     match credentials:
-        case Pair(certificate, key):
+        case CertificatePair(certificate, key):
             user = {"client-certificate-data": _base64(certificate), "client-key-data": _base64(key)}
         case token:
             user = {"token": token}

@@ -15,7 +15,7 @@ VARIABLE = "DEVSTACK_PORTS"
 DEFAULT_RANGE = "20000-31999"
 """Below the kernel's ephemeral port range."""
 
-FEWEST = 50
+MIN_RANGE_SIZE = 50
 """Minimum size of the range. The demo uses about 20 ports."""
 
 _RESERVED: dict[int, socket.socket] = {}
@@ -30,10 +30,10 @@ def free_ports(count: int) -> list[int]:
     Raises:
         StartError: The range is malformed, or too many of its ports are in use.
     """
-    ports, found = _range(), list[int]()
+    ports, reserved = _port_range(), list[int]()
     offset = randbelow(len(ports))
     for index in range(len(ports)):
-        if len(found) == count:
+        if len(reserved) == count:
             break
         candidate = socket.socket()
         try:
@@ -42,15 +42,15 @@ def free_ports(count: int) -> list[int]:
             candidate.close()
             continue
         candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        found.append(candidate.getsockname()[1])
-        _RESERVED[found[-1]] = candidate
-    if len(found) < count:
-        release(found)
+        reserved.append(candidate.getsockname()[1])
+        _RESERVED[reserved[-1]] = candidate
+    if len(reserved) < count:
+        release(reserved)
         raise StartError(
-            f"{count} free ports are needed from {ports[0]} to {ports[-1]}, and all but {len(found)} are in use",
+            f"{count} free ports are needed from {ports[0]} to {ports[-1]}, and all but {len(reserved)} are in use",
             f"stop the programs that use them, or set {VARIABLE} to another range",
         )
-    return found
+    return reserved
 
 
 def release(ports: Iterable[int]) -> None:
@@ -62,12 +62,12 @@ def release(ports: Iterable[int]) -> None:
 atexit.register(lambda: release(list(_RESERVED)))
 
 
-def _range() -> range:
+def _port_range() -> range:
     text = os.environ.get(VARIABLE) or DEFAULT_RANGE
     bounds = re.fullmatch(r"(\d+)-(\d+)", text)
     if bounds is None or not 0 < int(bounds[1]) <= int(bounds[2]) < 2**16:
         raise StartError(f"{VARIABLE}={text} is not a range of ports", f"write it as in {VARIABLE}={DEFAULT_RANGE}")
     ports = range(int(bounds[1]), int(bounds[2]) + 1)
-    if len(ports) < FEWEST:
-        raise StartError(f"{VARIABLE}={text} has too few ports", f"choose a range of at least {FEWEST}")
+    if len(ports) < MIN_RANGE_SIZE:
+        raise StartError(f"{VARIABLE}={text} has too few ports", f"choose a range of at least {MIN_RANGE_SIZE}")
     return ports

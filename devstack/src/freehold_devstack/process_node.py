@@ -35,7 +35,7 @@ from freehold_devstack.errors import StartError
 from freehold_devstack.instance import Instance
 from freehold_devstack.kubernetes import EGRESS_SOCKET, LOOPBACK, RELEASE_NAMESPACE
 from freehold_devstack.ports import free_ports, release
-from freehold_devstack.processes import WITH_PARENT
+from freehold_devstack.processes import DIE_WITH_PARENT
 
 NAME = "process-node"
 """Name of the Node."""
@@ -50,7 +50,7 @@ PROGRAMS = Path(sys.executable).parent
 SYNC_SECONDS = 0.2
 """Interval at which pods are compared with their processes."""
 
-LONGEST_BACK_OFF = 30
+MAX_BACKOFF_SECONDS = 30
 """Maximum delay before a failing process is restarted."""
 
 
@@ -83,13 +83,17 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
     mounts = {each["mountPath"]: folder / each["name"] for each in container.get("volumeMounts", ())}
 
     def local_path(value: str) -> str:
-        moved = (to / Path(value).relative_to(path) for path, to in mounts.items() if Path(value).is_relative_to(path))
-        return str(next(moved, value))
+        candidates = (
+            local_mount / Path(value).relative_to(path)
+            for path, local_mount in mounts.items()
+            if Path(value).is_relative_to(path)
+        )
+        return str(next(candidates, value))
 
-    variables = {each["name"]: local_path(_value(each, pod)) for each in container.get("env", ())}
+    variables = {each["name"]: local_path(_env_value(each, pod)) for each in container.get("env", ())}
 
     def local_argument(argument: str) -> str:
-        expanded = re.sub(r"\$\((\w+)\)", lambda found: variables.get(found[1], found[0]), argument)
+        expanded = re.sub(r"\$\((\w+)\)", lambda match: variables.get(match[1], match[0]), argument)
         option, equals, value = expanded.partition("=")
         is_port = option.endswith("port") and value.isdecimal()
         return f"{option}{equals}{ports.get(int(value), value) if is_port else local_path(value)}"
@@ -97,7 +101,7 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
     return [str(PROGRAMS / program), *map(local_argument, arguments), f"--bind-address={LOOPBACK}"], variables
 
 
-def _value(variable: Manifest, pod: Manifest) -> str:
+def _env_value(variable: Manifest, pod: Manifest) -> str:
     if "valueFrom" not in variable:
         return str(variable.get("value", ""))
     field = variable["valueFrom"].get("fieldRef", {}).get("fieldPath")
@@ -174,7 +178,7 @@ class PodProcess:
         kubeconfig = shutil.copy(self._instance.kubeconfig_for(namespace, spec["serviceAccountName"]), self._folder)
         with log_file(self._instance, namespace, self._pod["metadata"]["name"]).open("ab") as log:
             self._process = subprocess.Popen(
-                (*WITH_PARENT, *command),
+                (*DIE_WITH_PARENT, *command),
                 env={"PATH": os.environ["PATH"], "KUBECONFIG": str(kubeconfig), "TMPDIR": str(self._folder)}
                 | variables,
                 stdin=subprocess.DEVNULL,
@@ -187,7 +191,7 @@ class PodProcess:
     def _back_off(self, reason: str, message: str) -> None:
         self._process, self._ready = None, False
         self._state = {"waiting": {"reason": reason, "message": message}}
-        self._start_at = time.monotonic() + min(2**self._starts, LONGEST_BACK_OFF)
+        self._start_at = time.monotonic() + min(2**self._starts, MAX_BACKOFF_SECONDS)
 
     def _probe(self) -> None:
         probe = self._container.get("readinessProbe", {})
@@ -218,7 +222,7 @@ class PodProcess:
         return {
             "phase": "Running" if self._starts else "Pending",
             "podIP": self.address,
-            "conditions": [{"type": name, "status": str(holds)} for name, holds in conditions.items()],
+            "conditions": [{"type": name, "status": str(is_true)} for name, is_true in conditions.items()],
             "containerStatuses": [container],
         }
 
@@ -281,8 +285,8 @@ class ProcessNode:
                 self._api.delete(path, gracePeriodSeconds="0")
             return
         if uid not in self._processes:
-            taken = {each.address for each in self._processes.values()}
-            if (address := next((each for each in POD_ADDRESSES if each not in taken), None)) is None:
+            used_addresses = {each.address for each in self._processes.values()}
+            if (address := next((each for each in POD_ADDRESSES if each not in used_addresses), None)) is None:
                 return
             self._processes[uid] = PodProcess(self._instance, pod, address)
         status = self._processes[uid].sync()

@@ -11,13 +11,13 @@ import psutil
 
 from freehold_devstack.errors import StartError
 
-WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--") if shutil.which("setpriv") else ()
+DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--") if shutil.which("setpriv") else ()
 """Command prefix that makes Linux kill the process when the starting thread exits (PR_SET_PDEATHSIG).
 
 Other systems lack this. There, the next start or `devstack down` stops the processes of a killed supervisor.
 """
 
-GO_RUNTIME = {"GOGC": "300"}
+GO_RUNTIME_ENV = {"GOGC": "300"}
 """Less frequent garbage collection for Go programs, because CPU is scarcer here than memory."""
 
 
@@ -33,14 +33,14 @@ class ProcessId:
     start: int
 
     @classmethod
-    def of(cls, pid: int) -> "ProcessId":
+    def from_pid(cls, pid: int) -> "ProcessId":
         """Return the identity of the process that currently has this PID.
 
         Raises:
             ProcessLookupError: There is no such process.
         """
         try:
-            return cls(pid, _start(psutil.Process(pid)))
+            return cls(pid, _start_time(psutil.Process(pid)))
         except psutil.Error:
             raise ProcessLookupError(pid) from None
 
@@ -49,11 +49,11 @@ class ProcessId:
         """True if the process is running. A zombie is not."""
         return self._find() is not None
 
-    def signal(self, number: signal.Signals) -> None:
+    def signal(self, signum: signal.Signals) -> None:
         """Send a signal, unless the process has exited."""
         if process := self._find():
             with suppress(psutil.NoSuchProcess):
-                process.send_signal(number)
+                process.send_signal(signum)
 
     def wait(self, seconds: float) -> bool:
         """Wait for the process to exit, and return whether it did in time."""
@@ -69,7 +69,7 @@ class ProcessId:
             with suppress(psutil.NoSuchProcess):
                 for child in process.children(recursive=True):
                     with suppress(ProcessLookupError):
-                        tree.append(self.of(child.pid))
+                        tree.append(self.from_pid(child.pid))
         for each in tree:
             each.signal(signal.SIGKILL)
         for each in tree:
@@ -79,18 +79,20 @@ class ProcessId:
         with suppress(psutil.Error):
             process = psutil.Process(self.pid)
             # The main thread becomes a zombie while other threads are still exiting and ports are still open.
-            ended = process.status() in (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD) and process.num_threads() <= 1
-            if _start(process) == self.start and not ended:
+            exited = process.status() in (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD) and process.num_threads() <= 1
+            if _start_time(process) == self.start and not exited:
                 return process
         return None
 
 
-def _start(process: psutil.Process) -> int:
+def _start_time(process: psutil.Process) -> int:
     # On Linux, psutil adds the boot time, which changes whenever the clock is set.
     return round(100 * (process.create_time() - (psutil.boot_time() if psutil.LINUX else 0)))
 
 
-def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Callable[[], str] = str) -> None:
+def wait_until(
+    condition: Callable[[], bool], seconds: float, description: str, remedy: Callable[[], str] = str
+) -> None:
     """Poll until a condition holds.
 
     Args:
@@ -104,11 +106,11 @@ def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Call
     started = time.monotonic()
     deadline = started + seconds
     while True:
-        asked = time.monotonic()
+        checked_at = time.monotonic()
         if condition():
             return
-        if asked > deadline:
-            raise StartError(f"waited {seconds:.0f} s in vain for {what}", remedy())
+        if checked_at > deadline:
+            raise StartError(f"waited {seconds:.0f} s in vain for {description}", remedy())
         # Back off as the wait or the check gets longer, so that polling does not starve the awaited work.
-        back_off = min(0.05 + (asked - started) / 10, 0.25)
-        time.sleep(min(max(time.monotonic() - asked, back_off), 0.5))
+        back_off = min(0.05 + (checked_at - started) / 10, 0.25)
+        time.sleep(min(max(time.monotonic() - checked_at, back_off), 0.5))

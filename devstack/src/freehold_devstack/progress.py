@@ -9,7 +9,7 @@ from rich.progress import Progress, SpinnerColumn, TextColumn, TimeElapsedColumn
 
 console = Console(stderr=True, highlight=False)
 
-QUIET_SECONDS = 20.0
+LINE_INTERVAL_SECONDS = 20.0
 """Without a terminal, a long task prints a line this often."""
 
 
@@ -42,7 +42,7 @@ def _lines(title: str, started: float) -> Iterator[Callable[[str], None]]:
     def show(detail: str) -> None:
         nonlocal printed
         elapsed = time.monotonic() - started
-        if elapsed - printed >= QUIET_SECONDS:
+        if elapsed - printed >= LINE_INTERVAL_SECONDS:
             printed = elapsed
             console.print(f"{title}: {detail} ({elapsed:.0f} s)")
 

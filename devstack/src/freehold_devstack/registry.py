@@ -31,7 +31,7 @@ class Blob:
     size: int
 
 
-class Images:
+class ImageStore:
     """The images in a folder of docker-archive tars."""
 
     def __init__(self, folder: Path) -> None:
@@ -44,7 +44,9 @@ class Images:
     def manifest(self, repository: str, reference: str) -> bytes | None:
         """Return an image's manifest by tag or digest, or None."""
         self._scan()
-        return self._manifests.get(reference if reference.startswith("sha256:") else f"{_path(repository)}:{reference}")
+        return self._manifests.get(
+            reference if reference.startswith("sha256:") else f"{_strip_registry(repository)}:{reference}"
+        )
 
     def blob(self, digest: str) -> Blob | None:
         """Return a layer or image configuration, or None. Its manifest must have been requested first."""
@@ -52,58 +54,58 @@ class Images:
 
     def _scan(self) -> None:
         with self._lock:
-            found = {archive: archive.stat().st_mtime_ns for archive in self._folder.glob("*.tar")}
-            for archive in sorted(found, key=lambda archive: found[archive]):
-                if self._scanned.get(archive) != found[archive]:
+            mtimes = {archive: archive.stat().st_mtime_ns for archive in self._folder.glob("*.tar")}
+            for archive in sorted(mtimes, key=lambda archive: mtimes[archive]):
+                if self._scanned.get(archive) != mtimes[archive]:
                     self._read(archive)
-                    self._scanned[archive] = found[archive]
+                    self._scanned[archive] = mtimes[archive]
 
     def _read(self, archive: Path) -> None:
         with tarfile.open(archive) as tar:
-            for image in json.loads(_content(tar, "manifest.json")):
-                configuration = _content(tar, image["Config"])
+            for image in json.loads(_read_member(tar, "manifest.json")):
+                configuration = _read_member(tar, image["Config"])
                 layers = [
                     self._add(archive, tar.getmember(name), digest, LAYER)
                     for name, digest in zip(
                         image["Layers"], json.loads(configuration)["rootfs"]["diff_ids"], strict=True
                     )
                 ]
-                config = self._add(archive, tar.getmember(image["Config"]), digest_of(configuration), CONFIG)
+                config = self._add(archive, tar.getmember(image["Config"]), compute_digest(configuration), CONFIG)
                 description = {"schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": layers}
                 manifest = json.dumps(description).encode()
-                self._manifests[digest_of(manifest)] = manifest
+                self._manifests[compute_digest(manifest)] = manifest
                 for reference in image["RepoTags"]:
-                    self._manifests[_path(reference)] = manifest
+                    self._manifests[_strip_registry(reference)] = manifest
 
-    def _add(self, archive: Path, member: tarfile.TarInfo, digest: str, kind: str) -> dict[str, object]:
+    def _add(self, archive: Path, member: tarfile.TarInfo, digest: str, media_type: str) -> dict[str, object]:
         self._blobs[digest] = Blob(archive, member.offset_data, member.size)
-        return {"mediaType": kind, "digest": digest, "size": member.size}
+        return {"mediaType": media_type, "digest": digest, "size": member.size}
 
 
-def digest_of(data: bytes) -> str:
+def compute_digest(data: bytes) -> str:
     """Return the OCI digest of the data."""
     return f"sha256:{hashlib.sha256(data).hexdigest()}"
 
 
-def _path(reference: str) -> str:
+def _strip_registry(reference: str) -> str:
     """Strip the registry from a reference, and the `library/` that clients add to single-part names."""
     first, separator, rest = reference.partition("/")
     is_registry = bool(separator) and (first == "localhost" or bool(re.search(r"[.:]", first)))
     return (rest if is_registry else reference).removeprefix("library/")
 
 
-def _content(tar: tarfile.TarFile, name: str) -> bytes:
+def _read_member(tar: tarfile.TarFile, name: str) -> bytes:
     file = tar.extractfile(name)
     if file is None:
         raise tarfile.ReadError(f"{name} is no file")
     return file.read()
 
 
-class Handler(BaseHTTPRequestHandler):
+class RegistryHandler(BaseHTTPRequestHandler):
     """Implements the pull side of the distribution protocol."""
 
     protocol_version = "HTTP/1.1"
-    images: Images
+    images: ImageStore
 
     def do_GET(self) -> None:
         """Send a manifest, a blob, or 404."""
@@ -124,12 +126,16 @@ class Handler(BaseHTTPRequestHandler):
         sys.stdout.write(f"{format % arguments}\n")
         sys.stdout.flush()
 
-    def _send(self, body: bytes | None, kind: str) -> None:
+    def _send(self, body: bytes | None, media_type: str) -> None:
         if body is None:
-            body, kind, status = b'{"errors": [{"code": "MANIFEST_UNKNOWN"}]}', "application/json", HTTPStatus.NOT_FOUND
+            body, media_type, status = (
+                b'{"errors": [{"code": "MANIFEST_UNKNOWN"}]}',
+                "application/json",
+                HTTPStatus.NOT_FOUND,
+            )
         else:
             status = HTTPStatus.OK
-        self._head(status, kind, len(body), digest_of(body))
+        self._send_headers(status, media_type, len(body), compute_digest(body))
         if self.command == "GET":
             self.wfile.write(body)
 
@@ -137,25 +143,25 @@ class Handler(BaseHTTPRequestHandler):
         if blob is None:
             self._send(None, "")
             return
-        self._head(HTTPStatus.OK, BLOB, blob.size)
+        self._send_headers(HTTPStatus.OK, BLOB, blob.size)
         if self.command == "GET":
             with blob.archive.open("rb") as file:
                 self.connection.sendfile(file, blob.offset, blob.size)
 
-    def _head(self, status: HTTPStatus, kind: str, size: int, digest: str | None = None) -> None:
+    def _send_headers(self, status: HTTPStatus, media_type: str, size: int, digest: str | None = None) -> None:
         self.send_response(status)
-        self.send_header("Content-Type", kind)
+        self.send_header("Content-Type", media_type)
         self.send_header("Content-Length", str(size))
         if digest:
             self.send_header("Docker-Content-Digest", digest)
         self.end_headers()
 
 
-def server(folder: Path, address: str, port: int) -> ThreadingHTTPServer:
+def create_server(folder: Path, address: str, port: int) -> ThreadingHTTPServer:
     """Return a registry server for the tars in a folder. Call `serve_forever` to start it."""
-    handler = type("FolderHandler", (Handler,), {"images": Images(folder)})
+    handler = type("FolderHandler", (RegistryHandler,), {"images": ImageStore(folder)})
     return ThreadingHTTPServer((address, port), handler)
 
 
 if __name__ == "__main__":
-    server(Path(sys.argv[1]), sys.argv[2], int(sys.argv[3])).serve_forever()
+    create_server(Path(sys.argv[1]), sys.argv[2], int(sys.argv[3])).serve_forever()

@@ -31,7 +31,7 @@ class Component:
 
 
 @dataclass(frozen=True)
-class Record:
+class InstanceRecord:
     """Description of an instance, written when it starts.
 
     Attributes:
@@ -51,7 +51,7 @@ class Record:
 
 
 @dataclass(frozen=True)
-class State:
+class InstanceState:
     """The state folder of one instance. Only its user can read it, because it holds private keys."""
 
     name: str
@@ -75,7 +75,7 @@ class State:
         cgroups.remove(self.directory)
         shutil.rmtree(self.directory, ignore_errors=True)
 
-    def record(self) -> Record | None:
+    def record(self) -> InstanceRecord | None:
         """Return the record, or None if there is none."""
         fields = _read(self.directory / "instance.json")
         if fields is None:
@@ -86,9 +86,9 @@ class State:
             "supervisor": ProcessId(**fields["supervisor"]),
             "owner": ProcessId(**owner) if owner else None,
         }
-        return Record(**fields | typed)
+        return InstanceRecord(**fields | typed)
 
-    def save_record(self, record: Record) -> None:
+    def save_record(self, record: InstanceRecord) -> None:
         """Write the record."""
         _write(self.directory / "instance.json", json.dumps(asdict(record)))
 

@@ -28,13 +28,13 @@ from typing import NoReturn
 from freehold_devstack import cgroups, kubernetes, pki, tunnel
 from freehold_devstack.build import Binaries
 from freehold_devstack.errors import DevstackError, StartError, tail
-from freehold_devstack.kubernetes import LOOPBACK, Layout, Ports
-from freehold_devstack.node import CLONE_NEWNET, HUB, HUB_ADDRESS, REGISTRY_PORT, Node
+from freehold_devstack.kubernetes import LOOPBACK, ControlPlaneLayout, ControlPlanePorts
+from freehold_devstack.node import CLONE_NEWNET, HUB, HUB_ADDRESS, REGISTRY_PORT, NodeConfig
 from freehold_devstack.ports import VARIABLE as PORTS_VARIABLE
 from freehold_devstack.ports import free_ports
 from freehold_devstack.prerequisites import SYSTEM_PATH, Tier
-from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, ProcessId, until
-from freehold_devstack.state import Component, Record, State
+from freehold_devstack.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV, ProcessId, wait_until
+from freehold_devstack.state import Component, InstanceRecord, InstanceState
 
 READY = "ready"
 """The last line that a supervisor prints after a successful start."""
@@ -47,7 +47,7 @@ START_SECONDS = 120.0
 
 
 @dataclass(frozen=True)
-class Plan:
+class InstanceConfig:
     """Configuration of the instance that a supervisor starts.
 
     Attributes:
@@ -69,7 +69,7 @@ class Plan:
         inherited = {name: value for name, value in os.environ.items() if not re.match(r"(?i).*_proxy$|ETCD_", name)}
         return subprocess.Popen(
             (sys.executable, "-m", "freehold_devstack.supervisor", json.dumps(asdict(self))),
-            env=GO_RUNTIME | inherited | {"PATH": SYSTEM_PATH},
+            env=GO_RUNTIME_ENV | inherited | {"PATH": SYSTEM_PATH},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -81,47 +81,47 @@ class Plan:
 class Supervisor:
     """Starts the components of one instance in order, and manages their processes."""
 
-    def __init__(self, plan: Plan, report: Callable[[str], None]) -> None:
-        self._plan = plan
+    def __init__(self, config: InstanceConfig, report: Callable[[str], None]) -> None:
+        self._config = config
         self._report = report
-        self._state = State(plan.name)
+        self._state = InstanceState(config.name)
         self._running: dict[str, subprocess.Popen[bytes]] = {}
-        address = HUB_ADDRESS if plan.tier is Tier.CLUSTER else LOOPBACK
-        binaries, ports = Binaries(Path(plan.binaries)), Ports(*free_ports(5))
-        self._layout = Layout(binaries, self._state.directory, address, ports, plan.run_pods)
-        self._authority = pki.Authority()
+        address = HUB_ADDRESS if config.tier is Tier.CLUSTER else LOOPBACK
+        binaries, ports = Binaries(Path(config.binaries)), ControlPlanePorts(*free_ports(5))
+        self._layout = ControlPlaneLayout(binaries, self._state.directory, address, ports, config.run_pods)
+        self._authority = pki.LocalCA()
 
-    def bring_up(self) -> None:
+    def start(self) -> None:
         """Start all components.
 
         Raises:
             StartError: A component did not become ready in time.
         """
         self._state.create()
-        record = Record(
-            tier=self._plan.tier,
-            supervisor=ProcessId.of(os.getpid()),
+        record = InstanceRecord(
+            tier=self._config.tier,
+            supervisor=ProcessId.from_pid(os.getpid()),
             server=self._layout.server,
-            binaries=self._plan.binaries,
-            owner=ProcessId.of(self._plan.owner) if self._plan.owner else None,
+            binaries=self._config.binaries,
+            owner=ProcessId.from_pid(self._config.owner) if self._config.owner else None,
         )
         self._state.save_record(record)  # from here on, the instance can be stopped
         self._report("starting")
-        if self._plan.tier is Tier.CLUSTER:
+        if self._config.tier is Tier.CLUSTER:
             self._isolate_network()
         self._write_credentials()
         self._start_api_server()
-        if self._plan.run_pods:
-            self._add("process-node", (sys.executable, "-m", "freehold_devstack.process_node", self._plan.name))
+        if self._config.run_pods:
+            self._add("process-node", (sys.executable, "-m", "freehold_devstack.process_node", self._config.name))
         with_cert_manager = self._layout.binaries.has_cert_manager
         if with_cert_manager:
             self._start_cert_manager()
         self._start_controllers()
         if with_cert_manager:
-            self._wait("cert-manager", self._cert_manager_answers)
-        if self._plan.run_pods:
+            self._wait("cert-manager", self._cert_manager_ready)
+        if self._config.run_pods:
             self._wait("process-node", lambda: self._node_ready("process-node"))
-        if self._plan.tier is Tier.CLUSTER:
+        if self._config.tier is Tier.CLUSTER:
             self._start_nodes()
         self._state.save_record(replace(record, ready=True))
 
@@ -134,7 +134,7 @@ class Supervisor:
             elif process is not None and not component.wanted:
                 self._stop(component.name)
 
-    def tear_down(self) -> None:
+    def stop(self) -> None:
         """Kill all components in reverse start order."""
         for name in reversed(list(self._running)):
             self._stop(name)
@@ -145,7 +145,7 @@ class Supervisor:
         outside = socket.create_server(address)
         if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET):
             raise OSError(ctypes.get_errno(), "unshare")
-        make_hub()
+        create_hub()
         threading.Thread(target=tunnel.forward, args=(outside, address), daemon=True).start()
 
     def _write_credentials(self) -> None:
@@ -167,17 +167,17 @@ class Supervisor:
         for component in ("kube-controller-manager", "kube-scheduler"):
             self._write_kubeconfig(layout.kubeconfig(component), authority.issue(f"system:{component}"))
 
-    def _write_kubeconfig(self, path: Path, pair: pki.Pair, *, on_node: bool = False) -> None:
+    def _write_kubeconfig(self, path: Path, pair: pki.CertificatePair, *, on_node: bool = False) -> None:
         server = self._layout.server_for_nodes if on_node else self._layout.server
         path.write_text(pki.kubeconfig(server, self._authority.pair.certificate, pair))
 
     def _start_api_server(self) -> None:
         self._add("etcd", self._layout.etcd())
-        if self._plan.run_pods:
+        if self._config.run_pods:
             (self._state.directory / kubernetes.EGRESS_FILE).write_text(json.dumps(kubernetes.EGRESS_CONFIGURATION))
         self._add("kube-apiserver", self._layout.api_server())
-        trust = ssl.create_default_context(cafile=self._layout.pki / "ca.crt")
-        self._wait("kube-apiserver", lambda: answers(f"{self._layout.server}/readyz", trust))
+        tls_context = ssl.create_default_context(cafile=self._layout.pki / "ca.crt")
+        self._wait("kube-apiserver", lambda: responds_ok(f"{self._layout.server}/readyz", tls_context))
         self._report(f"etcd and API server: {self._layout.server}")
 
     def _start_controllers(self) -> None:
@@ -195,7 +195,7 @@ class Supervisor:
         self._wait("kube-apiserver", lambda: self._try_kubectl(*established).returncode == 0)
         self._add("cert-manager", self._layout.cert_manager())
 
-    def _cert_manager_answers(self) -> bool:
+    def _cert_manager_ready(self) -> bool:
         # The webhook works only after its CA is injected, and only an admitted object proves that.
         issuer = {
             "apiVersion": "cert-manager.io/v1",
@@ -217,7 +217,7 @@ class Supervisor:
         self._add("registry", registry)
         binding = ("--clusterrole=system:node-proxier", "--user=system:kube-proxy")
         self._kubectl("create", "clusterrolebinding", "devstack-kube-proxy", *binding)
-        nodes = [self._add_node(index) for index in range(1, self._plan.nodes + 1)]
+        nodes = [self._add_node(index) for index in range(1, self._config.nodes + 1)]
         for name in nodes:
             self._wait(name, partial(self._node_ready, name))
             self._report(f"{name} is ready")
@@ -226,12 +226,12 @@ class Supervisor:
         name = f"node{index}"
         directory = self._state.directory / name
         directory.mkdir()
-        node = Node(
+        node = NodeConfig(
             index,
             cgroups.root_name(self._state.directory, name),
             str(directory),
             str(self._state.directory / "volumes"),
-            self._plan.binaries,
+            self._config.binaries,
         )
         (directory / "ca.crt").write_bytes(self._authority.pair.certificate)
         kubelet = self._authority.issue(f"system:node:{name}", organization="system:nodes")
@@ -252,33 +252,33 @@ class Supervisor:
     def _start(self, component: Component) -> None:
         with self._state.log(component.name).open("ab") as log:
             process = subprocess.Popen(
-                (*WITH_PARENT, *component.command),
+                (*DIE_WITH_PARENT, *component.command),
                 cwd=self._state.directory,
-                env=GO_RUNTIME | os.environ | dict(component.environment),
+                env=GO_RUNTIME_ENV | os.environ | dict(component.environment),
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,
             )
         self._running[component.name] = process
-        self._state.save_process(component.name, ProcessId.of(process.pid))
+        self._state.save_process(component.name, ProcessId.from_pid(process.pid))
 
     def _stop(self, name: str) -> None:
         process = self._running.pop(name)
         if process.poll() is None:
-            ProcessId.of(process.pid).kill()
+            ProcessId.from_pid(process.pid).kill()
         process.wait()
         self._state.save_process(name, None)
 
     def _wait(self, name: str, condition: Callable[[], bool]) -> None:
         log = self._state.log(name)
 
-        def holds() -> bool:
-            for each, process in self._running.items():
+        def check() -> bool:
+            for component, process in self._running.items():
                 if (code := process.poll()) is not None:
-                    raise exit_error(each, code, self._state.log(each))
+                    raise exit_error(component, code, self._state.log(component))
             return condition()
 
-        until(holds, START_SECONDS, f"{name} to be ready", lambda: f"its log ({log}) ends with:\n{tail(log)}")
+        wait_until(check, START_SECONDS, f"{name} to be ready", lambda: f"its log ({log}) ends with:\n{tail(log)}")
 
     def _kubectl(self, *arguments: str, manifest: object = None) -> None:
         result = self._try_kubectl(*arguments, manifest=manifest)
@@ -289,7 +289,7 @@ class Supervisor:
         return subprocess.run(
             (self._layout.binaries.path("kubectl"), f"--kubeconfig={self._layout.kubeconfig('admin')}", *arguments),
             input=json.dumps(manifest),
-            env=GO_RUNTIME | os.environ | {"KUBECACHEDIR": str(self._state.directory / "kubectl")},
+            env=GO_RUNTIME_ENV | os.environ | {"KUBECACHEDIR": str(self._state.directory / "kubectl")},
             capture_output=True,
             text=True,
             check=False,
@@ -298,15 +298,15 @@ class Supervisor:
 
 def exit_error(component: str, code: int, log: Path) -> StartError:
     """Return the error for a component that exited during startup."""
-    if taken := re.search(r":(\d+): bind: address already in use", tail(log)):
+    if port_conflict := re.search(r":(\d+): bind: address already in use", tail(log)):
         return StartError(
-            f"{component} cannot listen on port {taken[1]}: another program has taken it",
+            f"{component} cannot listen on port {port_conflict[1]}: another program has taken it",
             f"run this again to use other ports, or set {PORTS_VARIABLE} to a free range such as 33000-33999",
         )
     return StartError(f"{component} has ended with exit code {code}", f"its log ({log}) ends with:\n{tail(log)}")
 
 
-def make_hub() -> None:
+def create_hub() -> None:
     """Create the bridge for the nodes, with the control plane's address, in this process's network namespace."""
     for arguments in (
         ("link", "set", "lo", "up"),
@@ -318,9 +318,11 @@ def make_hub() -> None:
     Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
 
 
-def answers(url: str, trust: ssl.SSLContext) -> bool:
+def responds_ok(url: str, tls_context: ssl.SSLContext) -> bool:
     """Return whether a GET request succeeds."""
-    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+    direct = urllib.request.build_opener(
+        urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls_context)
+    )
     try:
         with direct.open(url, timeout=5):
             return True
@@ -328,10 +330,10 @@ def answers(url: str, trust: ssl.SSLContext) -> bool:
         return False
 
 
-def end_with(owner: int) -> None:
+def exit_with_owner(owner: int) -> None:
     """Send SIGTERM to this process when the owner exits."""
     try:
-        process = ProcessId.of(owner)
+        process = ProcessId.from_pid(owner)
     except ProcessLookupError:
         sys.exit(0)
 
@@ -348,47 +350,47 @@ def main() -> NoReturn:
     if os.fork():  # detach: the caller waits for its child, and the instance may outlive the caller
         os._exit(0)
     fields = json.loads(sys.argv[1])
-    plan = Plan(**fields | {"tier": Tier(fields["tier"])})
-    wishes: SimpleQueue[None] = SimpleQueue()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: sys.exit(0))
-    signal.signal(signal.SIGHUP, lambda *_: wishes.put(None))
-    if plan.owner is not None:
-        end_with(plan.owner)
+    config = InstanceConfig(**fields | {"tier": Tier(fields["tier"])})
+    reload_requests: SimpleQueue[None] = SimpleQueue()
+    for signum in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(signum, lambda *_: sys.exit(0))
+    signal.signal(signal.SIGHUP, lambda *_: reload_requests.put(None))
+    if config.owner is not None:
+        exit_with_owner(config.owner)
     try:
-        supervisor = Supervisor(plan, _say)
+        supervisor = Supervisor(config, _print_line)
     except DevstackError as error:
         _fail(error)
     keep_logs = False
     try:
-        supervisor.bring_up()
-        _say(READY)
-        _leave_terminal(State(plan.name).log("supervisor"))
+        supervisor.start()
+        _print_line(READY)
+        _redirect_output(InstanceState(config.name).log("supervisor"))
         while True:
-            wishes.get()
+            reload_requests.get()
             supervisor.reconcile()
     except DevstackError as error:
         keep_logs = True
         _fail(error)
     finally:
-        for number in (signal.SIGTERM, signal.SIGINT):
-            signal.signal(number, signal.SIG_IGN)
-        supervisor.tear_down()
+        for signum in (signal.SIGTERM, signal.SIGINT):
+            signal.signal(signum, signal.SIG_IGN)
+        supervisor.stop()
         if not keep_logs:
-            State(plan.name).remove()
+            InstanceState(config.name).remove()
 
 
-def _say(line: str) -> None:
+def _print_line(line: str) -> None:
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()
 
 
 def _fail(error: DevstackError) -> NoReturn:
-    _say(f"{FAILED}\n{error}")
+    _print_line(f"{FAILED}\n{error}")
     sys.exit(1)
 
 
-def _leave_terminal(log: Path) -> None:
+def _redirect_output(log: Path) -> None:
     """Redirect output to the log, which closes the pipe to the process that waits for readiness."""
     with log.open("ab") as file:
         for stream in (sys.stdout, sys.stderr):

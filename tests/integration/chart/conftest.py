@@ -8,11 +8,11 @@ import pytest
 
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import COMPANY, FIRST_REVISION, WITH_CRDS, WITHOUT_CRDS, Release
+from tests.integration.chart.release import FIRST_REVISION, USER_CA, WITH_CRDS, WITHOUT_CRDS, Release
 
-PROVIDED = (
+PROVIDED_CERTIFICATE_VALUES = (
     *("certificates.mode=provided", "certificates.secretName=freehold-webhook"),
-    f"certificates.caBundle={COMPANY.pair.certificate.decode()}",
+    f"certificates.caBundle={USER_CA.pair.certificate.decode()}",
 )
 
 
@@ -22,7 +22,7 @@ def install(control_plane: ControlPlane, *values: str) -> Release:
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
     installed.install(WITH_CRDS)
-    control_plane.await_definitions()
+    control_plane.wait_for_crds()
     return installed
 
 
@@ -30,15 +30,15 @@ def install(control_plane: ControlPlane, *values: str) -> Release:
 def release() -> Iterator[Release]:
     """Install the chart with default values, except that certificates are provided instead of using cert-manager."""
     with ControlPlane() as control_plane:
-        installed = install(control_plane, *PROVIDED)
+        installed = install(control_plane, *PROVIDED_CERTIFICATE_VALUES)
         # Copy Helm's release Secret, because upgrades replace it.
         first = installed.get("secret", "sh.helm.release.v1.freehold.v1", "--namespace", NAMESPACE)
         installed.create("v1", "Secret", FIRST_REVISION, NAMESPACE, data=first["data"])
         for service in "webhook", "metrics":
-            pair = COMPANY.issue(service, names=[f"freehold-{service}.{NAMESPACE}.svc"])
-            files = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": COMPANY.pair.certificate}
-            texts = {name: content.decode() for name, content in files.items()}
-            installed.create("v1", "Secret", f"freehold-{service}", NAMESPACE, stringData=texts)
+            pair = USER_CA.issue(service, names=[f"freehold-{service}.{NAMESPACE}.svc"])
+            files = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": USER_CA.pair.certificate}
+            string_data = {name: content.decode() for name, content in files.items()}
+            installed.create("v1", "Secret", f"freehold-{service}", NAMESPACE, stringData=string_data)
         yield installed
 
 

@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from freehold_devstack.api import Api
+from freehold_devstack.api import ApiClient
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
+from freehold_devstack.processes import wait_until
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
 
 ROOT = Path(__file__).parents[3]
 COMPONENTS = ("webhook", "account", "schema", "postgres")
@@ -32,7 +32,7 @@ WITH_CRDS, WITHOUT_CRDS = "crds.enabled=true", "crds.enabled=false"
 FIRST_REVISION = "first-revision"
 """Name of a copy of Helm's release Secret for the initial installation, which includes the CRDs."""
 
-COMPANY = Authority()
+USER_CA = LocalCA()
 """The user's CA. It signs provided certificates and backs the user's cert-manager Issuer."""
 
 
@@ -55,7 +55,7 @@ class Release:
             *("upgrade", "--install", self.name, str(CHART), "--namespace", self.namespace, "--create-namespace"),
             f"--force-conflicts={str(force_conflicts).lower()}",
             # Helm would parse an OpenAPI document for every object. `dry_run` validates fields on the server.
-            *("--disable-openapi-validation", "--history-max=2", *_set((*self.values, *values))),
+            *("--disable-openapi-validation", "--history-max=2", *_set_flags((*self.values, *values))),
         )
 
     def uninstall(self) -> None:
@@ -65,16 +65,16 @@ class Release:
         self, *values: str, files: Sequence[str] = (), chart: Path = CHART, check: bool = True
     ) -> subprocess.CompletedProcess[str]:
         """Run `helm template` with `values` (`key=value`) and `files` (`key=path`)."""
-        given = (*_set(values), *(part for each in files for part in ("--set-file", each)))
+        flags = (*_set_flags(values), *(part for each in files for part in ("--set-file", each)))
         return self.control_plane.helm(
-            "template", self.name, str(chart), "--namespace", self.namespace, "--skip-tests", *given, check=check
+            "template", self.name, str(chart), "--namespace", self.namespace, "--skip-tests", *flags, check=check
         )
 
     def manifests(self, *values: str, files: Sequence[str] = ()) -> list[dict[str, Any]]:
         """Return the rendered manifests. CRDs are omitted unless `values` contains `WITH_CRDS`."""
-        return parsed(self.render(WITHOUT_CRDS, *values, files=files).stdout)
+        return parse_manifests(self.render(WITHOUT_CRDS, *values, files=files).stdout)
 
-    def api(self, user: str | None = None) -> Api:
+    def api(self, user: str | None = None) -> ApiClient:
         """Return a client that impersonates `user`, or the administrator's client if `user` is None."""
         return self.control_plane.api if user is None else self.control_plane.api.impersonating(user)
 
@@ -91,18 +91,18 @@ class Release:
             subjects=[{"kind": "User", "name": user}],
         )
 
-        def known() -> bool:
+        def is_effective() -> bool:
             rules = self.api().request("GET", f"/apis/{RBAC}/v1/clusterroles/{role}").json()["rules"]
             granted = self.rules(user, namespace or "default")
             return all(rule in granted for rule in rules if "resources" in rule)
 
-        until(known, READY_SECONDS, f"the binding {name} to take effect")
+        wait_until(is_effective, READY_SECONDS, f"the binding {name} to take effect")
 
     def rules(self, user: str, namespace: str) -> list[dict[str, Any]]:
         """Return a user's RBAC resource rules in a namespace, including cluster-wide rules."""
         review = {"spec": {"namespace": namespace}}
-        answer = self.api(user).request("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", review)
-        return list(answer.json()["status"]["resourceRules"])
+        response = self.api(user).request("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", review)
+        return list(response.json()["status"]["resourceRules"])
 
     def kubectl(
         self, *arguments: str, user: str | None = None, manifest: object = None, check: bool = True
@@ -115,28 +115,28 @@ class Release:
     def dry_run(self, manifests: list[dict[str, Any]]) -> None:
         """Apply the manifests as a server-side dry run and assert that no field is dropped or changed."""
         pairs = ((each, self.api().apply(each, dryRun="All", fieldManager="helm")) for each in manifests)
-        lost = [path for a, b in pairs for path in dropped(a, b, f"{a['kind']}/{a['metadata']['name']}")]
-        assert not lost, f"the API server drops or changes {lost}"
+        dropped = [path for a, b in pairs for path in dropped_paths(a, b, f"{a['kind']}/{a['metadata']['name']}")]
+        assert not dropped, f"the API server drops or changes {dropped}"
 
     def get(self, *arguments: str) -> Any:
         """Return the parsed JSON output of `kubectl get`."""
         return json.loads(self.kubectl("get", *arguments, "--output", "json").stdout)
 
 
-def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
+def dropped_paths(sent: object, stored: object, path: str) -> Iterator[str]:
     """Yield the path of each manifest value that is missing or different in the stored object."""
     if isinstance(sent, dict) and isinstance(stored, dict):
         for key, value in sent.items():
             if key != "stringData":  # a write-only field of a Secret
-                yield from dropped(value, stored[key], f"{path}.{key}") if key in stored else (f"{path}.{key}",)
+                yield from dropped_paths(value, stored[key], f"{path}.{key}") if key in stored else (f"{path}.{key}",)
     elif isinstance(sent, list) and isinstance(stored, list) and len(sent) == len(stored):
         for index, (one, other) in enumerate(zip(sent, stored, strict=True)):
-            yield from dropped(one, other, f"{path}[{index}]")
+            yield from dropped_paths(one, other, f"{path}[{index}]")
     elif stored not in (sent, str(sent)):  # a quantity such as `cpu: 1` is stored as a string
         yield path
 
 
-def built_in(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def builtin_manifests(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the manifests that require neither cert-manager nor the Prometheus operator."""
     return [each for each in manifests if not each["apiVersion"].startswith(("cert-manager.", "monitoring.coreos."))]
 
@@ -187,5 +187,5 @@ def webhook_process(release: Release, folder: Path, *options: str) -> Iterator[C
         process.wait()
 
 
-def _set(values: tuple[str, ...]) -> tuple[str, ...]:
+def _set_flags(values: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(part for value in (REGISTRY, *values) for part in ("--set", value))

@@ -12,14 +12,14 @@ from pathlib import Path
 import pytest
 
 from freehold_devstack.api import Manifest
-from freehold_devstack.processes import until
-from tests.harness.apiserver import refusal
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import denial_message
 from tests.harness.chart import NAMESPACE
 from tests.integration.chart.release import READY_SECONDS, Release, service_account, webhook_process
 
 DATABASE = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/databases/scope"
-COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"
-GOING = "going"
+GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"
+DELETED_NAMESPACE = "going"
 
 
 def database(name: str, namespace: str = "default") -> dict[str, object]:
@@ -35,30 +35,30 @@ def database(name: str, namespace: str = "default") -> dict[str, object]:
 def strict(release: Release) -> Iterator[Release]:
     """Create Databases, then enable strict admission. No webhook pod can run on this control plane."""
     release.api().create(database("scope"))
-    release.create("v1", "Namespace", GOING)
-    release.api().create(database("scope", GOING))
+    release.create("v1", "Namespace", DELETED_NAMESPACE)
+    release.api().create(database("scope", DELETED_NAMESPACE))
     release.install("strictAdmission=true")
-    until(lambda: asked(create(release)), READY_SECONDS, "the API server to call the webhook")
+    wait_until(lambda: called_webhook(create(release)), READY_SECONDS, "the API server to call the webhook")
     yield release
     release.install("strictAdmission=false")
-    until(lambda: not asked(create(release)), READY_SECONDS, "the API server to do without the webhook")
+    wait_until(lambda: not called_webhook(create(release)), READY_SECONDS, "the API server to do without the webhook")
     if release.api().get(DATABASE):
         release.api().delete(DATABASE)
 
 
 def create(release: Release, namespace: str = "default") -> str:
-    return refusal(lambda: release.api().create(database("other", namespace), dryRun="All"))
+    return denial_message(lambda: release.api().create(database("other", namespace), dryRun="All"))
 
 
 def patch(release: Release, change: Manifest, path: str = DATABASE, user: str | None = None, **query: str) -> str:
-    return refusal(lambda: release.api(user).patch(path, change, **query))
+    return denial_message(lambda: release.api(user).patch(path, change, **query))
 
 
-def asked(refused: str) -> bool:
+def called_webhook(denial: str) -> bool:
     """Return whether the request failed because the API server tried to call the webhook."""
-    if not refused:
+    if not denial:
         return False
-    assert 'failed calling webhook "admission.freehold.dev"' in refused
+    assert 'failed calling webhook "admission.freehold.dev"' in denial
     return True
 
 
@@ -68,40 +68,40 @@ STATUS = {"status": {"observedGeneration": 1}}
 
 
 def test_webhook_is_called_on_create(strict: Release) -> None:
-    assert asked(create(strict))
+    assert called_webhook(create(strict))
 
 
 def test_webhook_is_called_on_spec_change(strict: Release) -> None:
-    assert asked(patch(strict, SPEC, dryRun="All"))
+    assert called_webhook(patch(strict, SPEC, dryRun="All"))
 
 
 def test_webhook_is_skipped_on_label_change(strict: Release) -> None:
-    assert not asked(patch(strict, LABEL))
+    assert not called_webhook(patch(strict, LABEL))
 
 
 def test_webhook_is_skipped_on_status_change(strict: Release) -> None:
-    assert not asked(patch(strict, STATUS, f"{DATABASE}/status"))
+    assert not called_webhook(patch(strict, STATUS, f"{DATABASE}/status"))
 
 
-@pytest.mark.parametrize("user", [service_account("account"), COLLECTOR])
+@pytest.mark.parametrize("user", [service_account("account"), GARBAGE_COLLECTOR])
 def test_webhook_is_skipped_for_controller_requests(strict: Release, user: str) -> None:
-    assert not asked(patch(strict, SPEC, dryRun="All", user=user))
+    assert not called_webhook(patch(strict, SPEC, dryRun="All", user=user))
 
 
 def test_webhook_is_skipped_on_deletion(strict: Release) -> None:
-    assert not asked(patch(strict, {"metadata": {"finalizers": ["freehold.dev/claim"]}}))
+    assert not called_webhook(patch(strict, {"metadata": {"finalizers": ["freehold.dev/claim"]}}))
     strict.api().delete(DATABASE)
-    assert not asked(patch(strict, {"metadata": {"finalizers": None}}))
-    until(lambda: strict.api().get(DATABASE) is None, READY_SECONDS, "the Database to be gone")
+    assert not called_webhook(patch(strict, {"metadata": {"finalizers": None}}))
+    wait_until(lambda: strict.api().get(DATABASE) is None, READY_SECONDS, "the Database to be gone")
 
 
 @pytest.mark.parametrize("namespace", [NAMESPACE, "kube-system"])
 def test_webhook_is_skipped_in_release_and_system_namespaces(strict: Release, namespace: str) -> None:
-    assert not asked(create(strict, namespace))
+    assert not called_webhook(create(strict, namespace))
 
 
 def test_namespace_deletion_does_not_need_webhook(strict: Release) -> None:
-    strict.kubectl("delete", "namespace", GOING, "--timeout=60s")
+    strict.kubectl("delete", "namespace", DELETED_NAMESPACE, "--timeout=60s")
 
 
 def test_webhook_becomes_ready_while_admission_is_down(strict: Release, tmp_path: Path) -> None:
@@ -112,5 +112,5 @@ def test_webhook_becomes_ready_while_admission_is_down(strict: Release, tmp_path
     for name in ("tls.crt", "tls.key"):
         (tmp_path / name).write_bytes(base64.b64decode(mounted[name]))
     with webhook_process(strict, tmp_path, "--strict") as ready:
-        until(ready, READY_SECONDS, "the webhook to be ready")
-    assert asked(create(strict))
+        wait_until(ready, READY_SECONDS, "the webhook to be ready")
+    assert called_webhook(create(strict))

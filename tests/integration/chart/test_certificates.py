@@ -13,12 +13,12 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.verification import PolicyBuilder, Store
 
-from freehold_devstack.pki import Authority
-from freehold_devstack.processes import until
+from freehold_devstack.pki import LocalCA
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
 from tests.integration.chart.release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
 
-AUTHORITY = "freehold-webhook-authority"
+CA_SECRET = "freehold-webhook-authority"
 SELF_MANAGED = "certificates.mode=selfManaged"
 
 
@@ -31,12 +31,12 @@ def issued(default_release: Release) -> Release:
     return default_release
 
 
-def secret(release: Release, name: str) -> dict[str, bytes]:
+def secret_data(release: Release, name: str) -> dict[str, bytes]:
     data = release.api().request("GET", f"/api/v1/namespaces/{NAMESPACE}/secrets/{name}").json()["data"]
     return {key: base64.b64decode(value) for key, value in data.items()}
 
 
-def bundle(release: Release) -> bytes:
+def ca_bundle(release: Release) -> bytes:
     """Return the CA bundle of the ValidatingWebhookConfiguration."""
     [webhook] = release.get("validatingwebhookconfiguration", "freehold")["webhooks"]
     return base64.b64decode(webhook["clientConfig"]["caBundle"])
@@ -44,8 +44,8 @@ def bundle(release: Release) -> bytes:
 
 @pytest.mark.go
 def test_root_ca_verifies_webhook_certificate(issued: Release) -> None:
-    root = x509.load_pem_x509_certificate(secret(issued, "freehold-root")["tls.crt"])
-    leaf = x509.load_pem_x509_certificate(secret(issued, "freehold-webhook")["tls.crt"])
+    root = x509.load_pem_x509_certificate(secret_data(issued, "freehold-root")["tls.crt"])
+    leaf = x509.load_pem_x509_certificate(secret_data(issued, "freehold-webhook")["tls.crt"])
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
     assert verifier.verify(leaf, []) == [leaf, root]
 
@@ -53,7 +53,7 @@ def test_root_ca_verifies_webhook_certificate(issued: Release) -> None:
 @pytest.mark.go
 def test_certificates_use_p256_and_default_lifetimes(issued: Release) -> None:
     for name, lifetime in (("freehold-root", timedelta(hours=87_600)), ("freehold-webhook", timedelta(hours=2_160))):
-        certificate = x509.load_pem_x509_certificate(secret(issued, name)["tls.crt"])
+        certificate = x509.load_pem_x509_certificate(secret_data(issued, name)["tls.crt"])
         key = certificate.public_key()
         assert isinstance(key, ec.EllipticCurvePublicKey)
         assert isinstance(key.curve, ec.SECP256R1)
@@ -64,7 +64,7 @@ def test_certificates_use_p256_and_default_lifetimes(issued: Release) -> None:
 def test_root_ca_is_injected_into_ca_bundle(issued: Release) -> None:
     injected = "--for=jsonpath={.webhooks[0].clientConfig.caBundle}"
     issued.kubectl("wait", "validatingwebhookconfiguration/freehold", injected, "--timeout=60s")
-    assert secret(issued, "freehold-root")["tls.crt"].strip() in bundle(issued)
+    assert secret_data(issued, "freehold-root")["tls.crt"].strip() in ca_bundle(issued)
 
 
 @pytest.mark.go
@@ -81,25 +81,25 @@ def self_managed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> 
     """Upgrade to self-managed certificates and run a webhook until it is ready."""
     changed = replace(release, values=(WITHOUT_CRDS, SELF_MANAGED))
     changed.install()
-    secret_of_ours = f"--self-managed-secret={NAMESPACE}/{AUTHORITY}"
-    with webhook_process(release, tmp_path_factory.mktemp("webhook"), secret_of_ours) as ready:
-        until(ready, READY_SECONDS, "the webhook to be ready")
+    secret_option = f"--self-managed-secret={NAMESPACE}/{CA_SECRET}"
+    with webhook_process(release, tmp_path_factory.mktemp("webhook"), secret_option) as ready:
+        wait_until(ready, READY_SECONDS, "the webhook to be ready")
         yield changed
     release.install(force_conflicts=True)  # the webhook now manages the caBundle field
 
 
 def test_self_managed_webhook_creates_trusted_certificate(self_managed: Release) -> None:
-    data = secret(self_managed, AUTHORITY)
+    data = secret_data(self_managed, CA_SECRET)
     root, leaf = (x509.load_pem_x509_certificate(data[name]) for name in ("ca.crt", "tls.crt"))
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
     assert verifier.verify(leaf, []) == [leaf, root]
-    assert bundle(self_managed) == data["ca.crt"]
+    assert ca_bundle(self_managed) == data["ca.crt"]
 
 
 def test_upgrade_keeps_self_managed_certificate(self_managed: Release) -> None:
-    before = secret(self_managed, AUTHORITY), bundle(self_managed)
+    before = secret_data(self_managed, CA_SECRET), ca_bundle(self_managed)
     self_managed.install("logLevel=debug")
-    assert (secret(self_managed, AUTHORITY), bundle(self_managed)) == before
+    assert (secret_data(self_managed, CA_SECRET), ca_bundle(self_managed)) == before
 
 
 def test_self_managed_webhook_can_only_write_its_own_secret_and_configuration(
@@ -107,23 +107,25 @@ def test_self_managed_webhook_can_only_write_its_own_secret_and_configuration(
 ) -> None:
     user = service_account("webhook")
 
-    def may(verb: str, what: str) -> bool:
-        resource, _, name = what.partition("/")
+    def is_allowed(verb: str, target: str) -> bool:
+        resource, _, name = target.partition("/")
         scope = {"namespace": NAMESPACE} if resource == "secrets" else {"group": "admissionregistration.k8s.io"}
         review = {"spec": {"resourceAttributes": {"verb": verb, "resource": resource, "name": name, **scope}}}
         path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
         return bool(self_managed.api(user).request("POST", path, review).json()["status"]["allowed"])
 
-    ours, configuration = f"secrets/{AUTHORITY}", "validatingwebhookconfigurations/freehold"
-    assert all(may(verb, what) for verb in ("get", "update") for what in (ours, configuration))
+    own_secret, configuration = f"secrets/{CA_SECRET}", "validatingwebhookconfigurations/freehold"
+    assert all(is_allowed(verb, target) for verb in ("get", "update") for target in (own_secret, configuration))
     others = ("secrets/other", "validatingwebhookconfigurations/other")
-    assert not any(may(verb, what) for verb in ("get", "update") for what in others)
-    everywhere = ("list", "watch", "create", "patch", "delete")
-    assert not any(may(verb, what) for verb in everywhere for what in (ours, configuration, "secrets"))
+    assert not any(is_allowed(verb, target) for verb in ("get", "update") for target in others)
+    denied_verbs = ("list", "watch", "create", "patch", "delete")
+    assert not any(
+        is_allowed(verb, target) for verb in denied_verbs for target in (own_secret, configuration, "secrets")
+    )
 
 
 def test_provided_certificate_is_mounted_and_its_ca_trusted(release: Release, tmp_path: Path) -> None:
-    authority = Authority().pair.certificate
+    authority = LocalCA().pair.certificate
     (tmp_path / "ca.crt").write_bytes(authority)
     values = ("certificates.mode=provided", "certificates.secretName=mine")
     manifests = release.manifests(*values, files=(f"certificates.caBundle={tmp_path / 'ca.crt'}",))

@@ -16,8 +16,8 @@ from tests.harness.chart import CHART, REGISTRY
 from tests.integration.chart.release import FIRST_REVISION, ROOT, Release
 
 SUBCHART = "charts/freehold-crds"
-CRDS = 150
-SECRET_BYTES = 1024 * 1024
+CRD_COUNT = 150
+MAX_SECRET_BYTES = 1024 * 1024
 """Maximum size of a Secret's data."""
 
 
@@ -31,7 +31,7 @@ def large_chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
     chart = shutil.copytree(CHART, tmp_path_factory.mktemp("large") / "freehold")
     originals = sorted((chart / SUBCHART / "charts/definitions/files").iterdir())
     copies = ((f"x{number}", each) for number in itertools.count() for each in originals)
-    for prefix, file in itertools.islice(copies, max(0, CRDS - len(originals))):
+    for prefix, file in itertools.islice(copies, max(0, CRD_COUNT - len(originals))):
         text = re.sub(r"(?m)^(  name: \w+\.|  group: )", rf"\1{prefix}.", file.read_text())
         file.with_name(f"{prefix}.{file.name}").write_text(text)
     return chart
@@ -53,8 +53,8 @@ def test_150_crds_leave_quarter_of_release_secret_free(
     release: Release, large_chart: Path, folder: str, options: tuple[str, ...]
 ) -> None:
     record = release_record(release, large_chart / folder, *options)
-    assert json.loads(record)["manifest"].count("\nkind: CustomResourceDefinition\n") >= CRDS
-    assert secret_bytes(record) < SECRET_BYTES * 3 / 4
+    assert json.loads(record)["manifest"].count("\nkind: CustomResourceDefinition\n") >= CRD_COUNT
+    assert secret_bytes(record) < MAX_SECRET_BYTES * 3 / 4
 
 
 def test_computed_size_matches_stored_release_secret(release: Release, tmp_path: Path) -> None:
@@ -66,10 +66,10 @@ def test_computed_size_matches_stored_release_secret(release: Release, tmp_path:
 
 
 def test_subchart_renders_same_crds_as_parent_chart(release: Release) -> None:
-    alone = release.control_plane.helm("template", release.name, str(CHART / SUBCHART)).stdout
-    within = release.render("crds.enabled=true").stdout.replace("freehold/charts/crds/", "freehold-crds/")
-    assert alone.count("\nkind: CustomResourceDefinition\n") == len(list((ROOT / "crds").iterdir()))
-    assert alone.strip() in within
+    standalone = release.control_plane.helm("template", release.name, str(CHART / SUBCHART)).stdout
+    embedded = release.render("crds.enabled=true").stdout.replace("freehold/charts/crds/", "freehold-crds/")
+    assert standalone.count("\nkind: CustomResourceDefinition\n") == len(list((ROOT / "crds").iterdir()))
+    assert standalone.strip() in embedded
 
 
 def test_crds_have_release_labels(release: Release) -> None:

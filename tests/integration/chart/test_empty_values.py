@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.harness.chart import CHART, REGISTRY, parsed
+from tests.harness.chart import CHART, REGISTRY, parse_manifests
 from tests.integration.chart.release import Release
 
 UNSET = ",".join(f"webhook.{each}=null" for each in ("resources", "securityContext", "podSecurityContext"))
@@ -17,7 +17,7 @@ UNSET = ",".join(f"webhook.{each}=null" for each in ("resources", "securityConte
 def test_no_value_is_dropped_from_test_hooks_or_unset_values(release: Release, values: str) -> None:
     # The `default` namespace has no Pod Security level. The pod's service account must exist.
     template = ("template", "empty", str(CHART), "--namespace=default", f"--set={REGISTRY},crds.enabled=false,{values}")
-    manifests = parsed(release.control_plane.helm(*template).stdout)
+    manifests = parse_manifests(release.control_plane.helm(*template).stdout)
     [pod] = (each for each in manifests if each["kind"] == "Pod")
     account = ("serviceaccount", pod["spec"]["serviceAccountName"], "--namespace=default")
     release.kubectl("create", *account)

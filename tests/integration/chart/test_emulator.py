@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfigManager
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
 from tests.integration.chart.release import Release
 from tests.integration.chart.test_rendering import containers, of_kind
 
@@ -22,7 +22,7 @@ TEAM = "emulated"
 ENABLED = ("crds.enabled=false", "emulator.enabled=true")
 VALUES = (*ENABLED, f"emulator.providerConfig.namespace={TEAM}", "networkPolicy.enabled=true")
 HOST = f"freehold-emulator.{NAMESPACE}.svc"
-CA = Authority().pair.certificate.decode()
+CA = LocalCA().pair.certificate.decode()
 
 
 @pytest.fixture(scope="module")
@@ -71,14 +71,14 @@ def test_existing_namespace_is_not_adopted(release: Release) -> None:
         values = (REGISTRY, *ENABLED, "certificates.mode=selfManaged", f"emulator.providerConfig.namespace={name}")
         template = ("template", release.name, str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
         rendered = release.control_plane.helm(*template, "--set", ",".join(values)).stdout
-        found = of_kind(parsed(rendered), "Namespace")
-        return [each["metadata"]["name"] for each in found]
+        rendered_namespaces = of_kind(parse_manifests(rendered), "Namespace")
+        return [each["metadata"]["name"] for each in rendered_namespaces]
 
     assert (namespaces("default"), namespaces("missing")) == ([], ["missing"])
 
 
 @pytest.mark.parametrize(
-    ("values", "complaint"),
+    ("values", "message"),
     [
         ("account.enabled=false,schema.enabled=false,postgres.enabled=true", "emulator.enabled needs account.enabled"),
         ("account.replicas=0", "account.replicas above 0"),
@@ -86,12 +86,12 @@ def test_existing_namespace_is_not_adopted(release: Release) -> None:
         ("emulator.providerConfig.namespace=Data", "/emulator/providerConfig/namespace"),
     ],
 )
-def test_invalid_values_are_rejected(release: Release, values: str, complaint: str) -> None:
-    assert complaint in release.render(*ENABLED, values, check=False).stderr
+def test_invalid_values_are_rejected(release: Release, values: str, message: str) -> None:
+    assert message in release.render(*ENABLED, values, check=False).stderr
 
 
 @dataclass(frozen=True)
-class Pod:
+class EmulatorPod:
     """The emulator pod's API client, with admin permissions, and the ProviderConfig that the chart passes to it."""
 
     api: ApiServer
@@ -106,7 +106,9 @@ class Pod:
 
 
 @pytest.fixture(scope="module")
-def pod(release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pod]:
+def pod(
+    release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[EmulatorPod]:
     release.kubectl("create", "namespace", TEAM)
     for each in of_kind(manifests, "Secret"):
         release.kubectl("create", "-f", "-", manifest=each)
@@ -119,19 +121,19 @@ def pod(release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pyt
     (folder / "ca.crt").write_bytes(base64.b64decode(cluster["certificate-authority-data"]))
     (folder / "token").write_text(kubeconfig["users"][0]["user"]["token"])
     [variable] = containers(manifests)["emulator"]["env"]
-    yield Pod(ApiServer(cluster["server"], folder), json.loads(variable["value"]))
+    yield EmulatorPod(ApiServer(cluster["server"], folder), json.loads(variable["value"]))
     release.kubectl("delete", "providerconfigs,databases", "--all", "--namespace", TEAM)
 
 
-def test_new_pod_keeps_key_and_replaces_certificate(release: Release, pod: Pod) -> None:
+def test_new_pod_keeps_key_and_replaces_certificate(release: Release, pod: EmulatorPod) -> None:
     assert pod.config("renewed").public_key() == pod.config("renewed").public_key()
-    for ca in (CA, Authority().pair.certificate.decode()):
+    for ca in (CA, LocalCA().pair.certificate.decode()):
         with pytest.raises(PendingError, match="is not Ready: waiting for the account controller"):
             pod.config("renewed").apply(ca)
         assert release.get("providerconfig/renewed", "--namespace", TEAM)["spec"]["caBundle"] == ca
 
 
-def test_ready_condition_only_counts_for_current_certificate(release: Release, pod: Pod) -> None:
+def test_ready_condition_only_counts_for_current_certificate(release: Release, pod: EmulatorPod) -> None:
     with suppress(PendingError):
         pod.config("verified").apply(CA)
     ready = {"type": "Ready", "status": "True", "reason": "Available", "message": "verified", "observedGeneration": 1}
@@ -140,10 +142,10 @@ def test_ready_condition_only_counts_for_current_certificate(release: Release, p
     release.kubectl("patch", *target, "--type=merge", "--patch", json.dumps(status))
     pod.config("verified").apply(CA)
     with pytest.raises(PendingError, match="is not Ready: waiting for the account controller"):
-        pod.config("verified").apply(Authority().pair.certificate.decode())
+        pod.config("verified").apply(LocalCA().pair.certificate.decode())
 
 
-def test_provider_config_of_other_account_is_not_modified(release: Release, pod: Pod) -> None:
+def test_provider_config_of_other_account_is_not_modified(release: Release, pod: EmulatorPod) -> None:
     pod.create("ProviderConfig", "real", pod.manifest["spec"] | {"host": "acme-demo.snowflakecomputing.com"})
     pod.create("Database", "real", {"name": "REAL", "providerRef": {"name": "real"}})
     both = ("providerconfig/real", "database/real", "--namespace", TEAM)
@@ -154,7 +156,7 @@ def test_provider_config_of_other_account_is_not_modified(release: Release, pod:
     assert release.get(*both) == before
 
 
-def test_uninstall_deletes_only_resources_that_use_emulator(release: Release, pod: Pod) -> None:
+def test_uninstall_deletes_only_resources_that_use_emulator(release: Release, pod: EmulatorPod) -> None:
     references = {
         "implicit": {},
         "explicit": {"providerRef": {"name": "default", "namespace": TEAM}},
@@ -169,5 +171,5 @@ def test_uninstall_deletes_only_resources_that_use_emulator(release: Release, po
     with pytest.raises(PendingError, match="is being deleted"):
         pod.config("default").delete()
     pod.config("default").delete()
-    left = {each["metadata"]["name"] for each in release.get("databases,providerconfigs", "-n", TEAM)["items"]}
-    assert left & {*references, "default", "other"} == {"other-name", "other-namespace", "other"}
+    remaining = {each["metadata"]["name"] for each in release.get("databases,providerconfigs", "-n", TEAM)["items"]}
+    assert remaining & {*references, "default", "other"} == {"other-name", "other-namespace", "other"}

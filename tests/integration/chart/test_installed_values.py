@@ -21,19 +21,19 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_controllers.reconciler.finalizer import IN_USE
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.chart.release import (
-    COMPANY,
     COMPONENTS,
     READY_SECONDS,
+    USER_CA,
     Release,
     service_account,
     webhook_process,
 )
-from tests.integration.chart.test_certificates import bundle, secret
+from tests.integration.chart.test_certificates import ca_bundle, secret_data
 from tests.integration.chart.test_permissions import READ, permissions
 from tests.integration.chart.test_rendering import containers
 from tests.integration.chart.test_two_releases import PASSWORD, SEED, creators
@@ -52,7 +52,7 @@ VALUES = (
 
 
 @dataclass
-class Running:
+class RunningRelease:
     """An installed release and its local processes.
 
     Attributes:
@@ -66,7 +66,7 @@ class Running:
     team: Tenant
     folder: Path
     ports: dict[str, int] = field(default_factory=dict)
-    controllers: list[Controller] = field(default_factory=list)
+    controllers: list[ControllerProcess] = field(default_factory=list)
     values: tuple[str, ...] | None = None
 
     def install(self, *values: str) -> None:
@@ -74,27 +74,31 @@ class Running:
         if values == self.values:
             return
         self.stop()
-        self.release.install(*VALUES, f"allowedHosts={{{self.team.endpoint.host}:{self.team.endpoint.port}}}", *values)
+        self.release.install(*VALUES, f"allowedHosts={{{self.team.emulator.host}:{self.team.emulator.port}}}", *values)
         self.mount("metrics")
         for deployment in self.release.api().items(DEPLOYMENTS):
             if (domain := deployment["metadata"]["name"].removeprefix("freehold-")) == "webhook":
                 continue
-            self.controllers.append(Controller(self.release.control_plane, domain, self.folder, *self.options(domain)))
-            self.controllers[-1].begin()
+            self.controllers.append(
+                ControllerProcess(self.release.control_plane, domain, self.folder, *self.options(domain))
+            )
+            self.controllers[-1].launch()
         for each in self.controllers:
-            each.ready()
-        self.team.ready("providerconfig", "default")
+            each.wait_ready()
+        self.team.wait_ready("providerconfig", "default")
         self.values = values
 
     def mount(self, service: str) -> None:
         """Wait for a certificate signed by the user's CA and write it to the folder."""
         name = f"freehold-{service}"
         self.release.kubectl("wait", "--namespace", NAMESPACE, "--for=create", f"secret/{name}", "--timeout=60s")
-        until(
-            lambda: secret(self.release, name)["ca.crt"] == COMPANY.pair.certificate, DEADLINE, f"{name} to be issued"
+        wait_until(
+            lambda: secret_data(self.release, name)["ca.crt"] == USER_CA.pair.certificate,
+            DEADLINE,
+            f"{name} to be issued",
         )
         (self.folder / service).mkdir(exist_ok=True)
-        for key, content in secret(self.release, name).items():
+        for key, content in secret_data(self.release, name).items():
             (self.folder / service / key).write_bytes(content)
 
     def options(self, component: str) -> list[str]:
@@ -117,73 +121,77 @@ class Running:
         """Scrape metrics as the ServiceMonitor does, as a tenant's service account. Return status and body."""
         tokens = f"/api/v1/namespaces/{TEAM}/serviceaccounts/{account}/token"
         token = account and self.release.api().request("POST", tokens, {}).json()["status"]["token"]
-        trust = ssl.create_default_context(cadata=COMPANY.pair.certificate.decode())
+        trust = ssl.create_default_context(cadata=USER_CA.pair.certificate.decode())
         with closing(HTTPConnection("freehold-metrics.freehold.svc")) as connection:
             plain = socket.create_connection(("127.0.0.1", self.ports[component]), DEADLINE)
             connection.sock = trust.wrap_socket(plain, server_hostname=connection.host)
             connection.request("GET", "/metrics", headers={"Authorization": f"Bearer {token}"} if token else {})
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
+            response = connection.getresponse()
+            return response.status, response.read().decode()
 
-    def count(self, component: str, metric: str, **labels: str) -> float:
+    def metric_sum(self, component: str, metric: str, **labels: str) -> float:
         families = text_string_to_metric_families(self.scrape(component)[1])
         samples = (each for family in families for each in family.samples if each.name == metric)
         return sum(each.value for each in samples if labels.items() <= each.labels.items())
 
 
 @contextmanager
-def run(release: Release, tmp_path_factory: pytest.TempPathFactory, *certificates: str) -> Iterator[Running]:
+def run_release(
+    release: Release, tmp_path_factory: pytest.TempPathFactory, *certificates: str
+) -> Iterator[RunningRelease]:
     """Upgrade a release to `VALUES` and the given certificate values, and run its processes."""
     with ExitStack() as stack:
-        endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
-        stack.callback(endpoint.stop)
-        team = Tenant(release.control_plane, endpoint, TEAM)
+        emulator = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
+        stack.callback(emulator.stop)
+        team = Tenant(release.control_plane, emulator, TEAM)
         release.create("v1", "Namespace", TEAM)
         for account in "prometheus", "stranger":
             release.create("v1", "ServiceAccount", account, TEAM)
         reader = ("--clusterrole=freehold-metrics-reader", f"--serviceaccount={TEAM}:prometheus")
         release.kubectl("create", "clusterrolebinding", "prometheus", *reader)
-        team.secret("default", PASSWORD)
-        team.provider("ANNA", budget=None)
+        team.apply_secret("default", PASSWORD)
+        team.apply_provider("ANNA", budget=None)
 
-        found = Running(
+        running_release = RunningRelease(
             replace(release, values=(*release.values, *certificates)), team, tmp_path_factory.mktemp("pods")
         )
         stack.callback(release.install)
-        stack.callback(found.stop)
-        found.install()
-        found.mount("webhook")
-        ready = stack.enter_context(webhook_process(release, found.folder / "webhook", *found.options("webhook")))
-        until(ready, READY_SECONDS, "the webhook to be ready")
-        yield found
+        stack.callback(running_release.stop)
+        running_release.install()
+        running_release.mount("webhook")
+        ready = stack.enter_context(
+            webhook_process(release, running_release.folder / "webhook", *running_release.options("webhook"))
+        )
+        wait_until(ready, READY_SECONDS, "the webhook to be ready")
+        yield running_release
 
 
 @pytest.fixture(scope="module")
-def installed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    with run(release, tmp_path_factory, "metrics.tls.secretName=freehold-metrics") as found:
-        yield found
+def installed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningRelease]:
+    with run_release(release, tmp_path_factory, "metrics.tls.secretName=freehold-metrics") as running_release:
+        yield running_release
 
 
 @pytest.fixture(scope="module")
-def issued(default_release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def issued(default_release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningRelease]:
     """Run the release with certificates from the user's cert-manager Issuer."""
-    pair = {"tls.crt": COMPANY.pair.certificate.decode(), "tls.key": COMPANY.pair.key.decode()}
+    pair = {"tls.crt": USER_CA.pair.certificate.decode(), "tls.key": USER_CA.pair.key.decode()}
     default_release.create("v1", "Secret", "company", NAMESPACE, stringData=pair)
     default_release.create("cert-manager.io/v1", "Issuer", "company", NAMESPACE, spec={"ca": {"secretName": "company"}})
-    with run(default_release, tmp_path_factory, "certificates.issuerRef.name=company") as found:
-        yield found
+    with run_release(default_release, tmp_path_factory, "certificates.issuerRef.name=company") as running_release:
+        yield running_release
 
 
 @pytest.fixture
-def running(installed: Running) -> Running:
+def running(installed: RunningRelease) -> RunningRelease:
     """Reset the release to `VALUES`, undoing upgrades by earlier tests."""
     installed.install()
     return installed
 
 
 @pytest.mark.go
-def test_custom_issuer_is_trusted_and_no_root_ca_is_created(issued: Running) -> None:
-    assert COMPANY.pair.certificate.strip() in bundle(issued.release)
+def test_custom_issuer_is_trusted_and_no_root_ca_is_created(issued: RunningRelease) -> None:
+    assert USER_CA.pair.certificate.strip() in ca_bundle(issued.release)
     issuers = issued.release.get("issuers", "--namespace", NAMESPACE)["items"]
     assert [each["metadata"]["name"] for each in issuers] == ["company"]
 
@@ -193,12 +201,12 @@ def test_custom_issuer_is_trusted_and_no_root_ca_is_created(issued: Running) -> 
 def test_metrics_are_served_over_tls_to_authorized_readers_only(
     request: pytest.FixtureRequest, fixture: str, component: str
 ) -> None:
-    running: Running = request.getfixturevalue(fixture)
+    running: RunningRelease = request.getfixturevalue(fixture)
     assert [running.scrape(component, each)[0] for each in (None, "stranger")] == [401, 403]
-    assert running.count(component, "freehold_kubernetes_requests_total")
+    assert running.metric_sum(component, "freehold_kubernetes_requests_total")
 
 
-def test_secret_in_listed_namespace_is_read_but_not_modified(running: Running) -> None:
+def test_secret_in_listed_namespace_is_read_but_not_modified(running: RunningRelease) -> None:
     granted = permissions(running.release, service_account("account"), TEAM)
     assert {verb for _, resource, verb in granted if resource == "secrets"} == READ
     for each in "secret/default", "rolebinding/freehold-secrets":
@@ -206,12 +214,12 @@ def test_secret_in_listed_namespace_is_read_but_not_modified(running: Running) -
     assert "CredentialsHeld" not in running.team.conditions("providerconfig", "default")
 
 
-def test_previously_protected_secret_is_reported_until_finalizer_is_removed(running: Running) -> None:
+def test_previously_protected_secret_is_reported_until_finalizer_is_removed(running: RunningRelease) -> None:
     team = running.team
-    team.secret("held", PASSWORD)
+    team.apply_secret("held", PASSWORD)
     team.kubectl("patch", "secret/held", "--type=merge", "-p", json.dumps({"metadata": {"finalizers": [IN_USE]}}))
-    team.provider("ANNA", "held", budget=None)
-    team.ready("providerconfig", "held")
+    team.apply_provider("ANNA", "held", budget=None)
+    team.wait_ready("providerconfig", "held")
     team.kubectl(
         "patch",
         "providerconfig/held",
@@ -220,61 +228,65 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
         "-p",
         '{"status": {"heldSecret": "held"}}',
     )
-    team.provider("ANNA", "held", budget=None, resyncInterval="1h")
-    team.reaches("providerconfig", "held", "InUse", "CredentialsHeld", saying=f"{IN_USE} by hand")
+    team.apply_provider("ANNA", "held", budget=None, resyncInterval="1h")
+    team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} by hand")
     team.kubectl("patch", "secret/held", "--type=merge", "-p", '{"metadata": {"finalizers": null}}')
-    until(lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "it to be told no more")
+    wait_until(
+        lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "it to be told no more"
+    )
 
 
-def test_statements_carry_installation_id_and_respect_rate_limit(running: Running) -> None:
-    taken = "freehold_snowflake_budget_wait_seconds_count"
-    began, before = time.monotonic(), running.count("account", taken)
+def test_statements_carry_installation_id_and_respect_rate_limit(running: RunningRelease) -> None:
+    metric = "freehold_snowflake_budget_wait_seconds_count"
+    start, before = time.monotonic(), running.metric_sum("account", metric)
     for name in "one", "two":
         running.team.apply("Database", name, spec={"name": f"TUNED_{name}"})
-    running.team.ready("database", "one", "two")
-    assert creators(running.team.endpoint, "TUNED_one") == {"west"}
+    running.team.wait_ready("database", "one", "two")
+    assert creators(running.team.emulator, "TUNED_one") == {"west"}
     # A slow machine only raises the upper bound.
-    assert 0 < running.count("account", taken) - before <= 1 + RATE * (time.monotonic() - began)
+    assert 0 < running.metric_sum("account", metric) - before <= 1 + RATE * (time.monotonic() - start)
 
 
-def test_conflict_message_does_not_name_owner(running: Running) -> None:
+def test_conflict_message_does_not_name_owner(running: RunningRelease) -> None:
     running.team.apply("Database", "incumbent", spec={"name": "TUNED_TAKEN"})
-    running.team.ready("database", "incumbent")
+    running.team.wait_ready("database", "incumbent")
     running.team.apply("Database", "rival", spec={"name": "TUNED_TAKEN"})
-    [message] = running.team.reaches("database", "rival", "ConflictDetected")
+    [message] = running.team.wait_for_reason("database", "rival", "ConflictDetected")
     assert "incumbent" not in message
 
 
-def test_disallowed_host_and_workload_identity_are_rejected(running: Running) -> None:
-    running.team.provider(
+def test_disallowed_host_and_workload_identity_are_rejected(running: RunningRelease) -> None:
+    running.team.apply_provider(
         "ANNA", "elsewhere", port=1, budget=None, credentials={"secretRef": {"name": "default", "key": "password"}}
     )
-    running.team.provider(None, "workload", budget=None, authenticationType="WorkloadIdentity", credentials=None)
-    running.team.reaches("providerconfig", "elsewhere", "HostNotAllowed")
-    running.team.reaches("providerconfig", "workload", "WorkloadIdentityNotAllowed")
+    running.team.apply_provider(None, "workload", budget=None, authenticationType="WorkloadIdentity", credentials=None)
+    running.team.wait_for_reason("providerconfig", "elsewhere", "HostNotAllowed")
+    running.team.wait_for_reason("providerconfig", "workload", "WorkloadIdentityNotAllowed")
 
 
-def test_disabled_kind_is_not_watched(running: Running) -> None:
-    assert running.count("account", "freehold_kubernetes_requests_total", resource="warehouses")
-    assert not running.count("account", "freehold_kubernetes_requests_total", resource="shares")
+def test_disabled_kind_is_not_watched(running: RunningRelease) -> None:
+    assert running.metric_sum("account", "freehold_kubernetes_requests_total", resource="warehouses")
+    assert not running.metric_sum("account", "freehold_kubernetes_requests_total", resource="shares")
 
 
-def test_postgres_controller_reports_resource_metrics(running: Running) -> None:
+def test_postgres_controller_reports_resource_metrics(running: RunningRelease) -> None:
     running.team.apply("PostgresCluster", "classless", api="postgres.freehold.dev/v1alpha1", spec={"class": "none"})
-    until(lambda: running.count("postgres", "freehold_resources", ready="False") > 0, DEADLINE, "it to be counted")
+    wait_until(
+        lambda: running.metric_sum("postgres", "freehold_resources", ready="False") > 0, DEADLINE, "it to be counted"
+    )
 
 
-def test_log_is_json_without_debug_level(running: Running) -> None:
+def test_log_is_json_without_debug_level(running: RunningRelease) -> None:
     lines = (running.folder / "webhook/webhook.log").read_text().splitlines()
     levels = {json.loads(line)["level"].lower() for line in lines}
     assert "info" in levels
     assert "debug" not in levels
 
 
-def test_upgrade_to_read_only_mode_creates_nothing(running: Running) -> None:
+def test_upgrade_to_read_only_mode_creates_nothing(running: RunningRelease) -> None:
     running.install(
         "mode=ReadOnly", *(f"{each}.enabled=false" for each in ("postgres", "schema", "fieldExports", "sqlStatements"))
     )
     running.team.apply("Database", "planned", spec={"name": "TUNED_PLANNED"})
-    running.team.reaches("database", "planned", "ReadOnly")
-    assert not creators(running.team.endpoint, "TUNED_PLANNED")
+    running.team.wait_for_reason("database", "planned", "ReadOnly")
+    assert not creators(running.team.emulator, "TUNED_PLANNED")

@@ -25,14 +25,14 @@ PANELS = {
     for row in rows
     for panel in row
 }
-OF_TARGETS = {"namespace", "pod", "container"}
+TARGET_LABELS = {"namespace", "pod", "container"}
 """Labels that the Prometheus operator adds to every scraped series."""
 
 
 def promtool(*arguments: str | Path) -> None:
     """Run promtool. It is installed with apt, so callers need the `root` marker."""
-    done = subprocess.run((prerequisites.promtool(), *arguments), capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
+    result = subprocess.run((prerequisites.ensure_promtool(), *arguments), capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 def evaluate(folder: Path, *cases: tuple[dict[str, str], dict[str, float | None]]) -> None:
@@ -69,9 +69,9 @@ def test_queries_use_only_registered_metrics_and_labels() -> None:
     rows = re.findall(
         r"^\| `(\w+)` \| (\w+) \|([^|]*)\|", (ROOT / "docs/reference/metrics.md").read_text(), re.MULTILINE
     )
-    registered = {"process_cpu_seconds_total": OF_TARGETS, "process_resident_memory_bytes": OF_TARGETS}
-    for name, type_, told in rows:
-        labels = OF_TARGETS.union(re.findall(r"\w+", told))
+    registered = {"process_cpu_seconds_total": TARGET_LABELS, "process_resident_memory_bytes": TARGET_LABELS}
+    for name, type_, label_cell in rows:
+        labels = TARGET_LABELS.union(re.findall(r"\w+", label_cell))
         registered |= {f"{name}_bucket": labels | {"le"}} if type_ == "histogram" else {name: labels}
     for query in (*(rule["expr"] for rule in RULES), *PANELS.values()):
         selectors = re.findall(r"(\w+)\{([^}]*)\}", query)
@@ -98,8 +98,8 @@ def test_alert_fires_once_across_replicas_and_not_when_healthy(alert: str, tmp_p
 
 @pytest.mark.root
 def test_panels_count_resources_once_across_replicas_and_show_no_data_without_series(tmp_path: Path) -> None:
-    shown = {PANELS[title]: value for title, value in CASES["panels"]["shown"].items()}
-    evaluate(tmp_path, (CASES["panels"]["series"], shown), ({}, dict.fromkeys(shown)))
+    expected_values = {PANELS[title]: value for title, value in CASES["panels"]["shown"].items()}
+    evaluate(tmp_path, (CASES["panels"]["series"], expected_values), ({}, dict.fromkeys(expected_values)))
 
 
 def test_monitoring_guide_lists_every_alert() -> None:

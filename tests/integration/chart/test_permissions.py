@@ -10,8 +10,8 @@ import pytest
 from freehold.kinds.kind import Domain
 from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
 from freehold.postgres.common import POSTGRES_GROUP
-from freehold_devstack.processes import until
-from tests.harness.apiserver import refusal
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import denial_message
 from tests.harness.chart import NAMESPACE
 from tests.integration.chart.release import CLAIMS, GROUPS, Release, service_account
 
@@ -26,29 +26,29 @@ SECRETS = {("", "secrets", verb) for verb in (*READ, "patch")} | {
 }
 OWN_CONFIGURATION = {("admissionregistration.k8s.io", "validatingwebhookconfigurations/freehold", "get")}
 
-DECLARABLE = {each.path.plural for each in RESOURCES} - {"claims"}
+USER_RESOURCES = {each.path.plural for each in RESOURCES} - {"claims"}
 
-AGGREGATED_SECONDS = 30.0
+AGGREGATION_TIMEOUT_SECONDS = 30.0
 
 Permission = tuple[str, str, str]
 """API group, resource (`resource/name` if the rule names an object) and verb."""
 
 
-def definitions(domain: Domain) -> set[Permission]:
+def crd_permissions(domain: Domain) -> set[Permission]:
     """Return a controller's permissions on Freehold's CRDs.
 
     A controller watches the CRDs to avoid drops while one is being deleted and to notice when it is recreated.
     """
-    foreign = () if domain is Domain.ACCOUNT else (POSTGRES_GROUP,)
+    excluded_groups = () if domain is Domain.ACCOUNT else (POSTGRES_GROUP,)
     return {
         ("apiextensions.k8s.io", f"customresourcedefinitions/{resource.path.crd_name}", verb)
         for resource in RESOURCES
         for verb in READ
-        if resource.path.group not in foreign
+        if resource.path.group not in excluded_groups
     }
 
 
-def elsewhere_leased(domain: Domain) -> set[Permission]:
+def peer_lease_permissions(domain: Domain) -> set[Permission]:
     """Return the permission that a controller needs to detect other releases."""
     return {("coordination.k8s.io", f"leases/freehold-{domain.value}", "list")}
 
@@ -65,40 +65,40 @@ def permissions(release: Release, user: str, namespace: str) -> set[Permission]:
     }
 
 
-def of_ours(granted: set[Permission], resource: str) -> set[str]:
+def freehold_verbs(granted: set[Permission], resource: str) -> set[str]:
     """Return the verbs granted on a resource in Freehold's API groups."""
     return {verb for group, name, verb in granted if group in GROUPS and name == resource}
 
 
-def on_our_kinds(release: Release, user: str, namespace: str) -> set[tuple[str, str]]:
+def freehold_permissions(release: Release, user: str, namespace: str) -> set[tuple[str, str]]:
     """Return a user's (resource, verb) pairs in Freehold's API groups."""
     return {(name, verb) for group, name, verb in permissions(release, user, namespace) if group in GROUPS}
 
 
-def anybodys(release: Release, namespace: str) -> set[Permission]:
+def baseline_permissions(release: Release, namespace: str) -> set[Permission]:
     """Return the permissions that every service account has."""
     return permissions(release, f"system:serviceaccount:{NAMESPACE}:default", namespace)
 
 
 @pytest.mark.parametrize(
-    ("component", "here", "elsewhere"),
+    ("component", "in_release_namespace", "in_other_namespace"),
     [
         ("webhook", NAMESPACE_LABELS | OWN_CONFIGURATION, NAMESPACE_LABELS | OWN_CONFIGURATION),
         *(
             (
                 domain.value,
-                NAMESPACES | EVENTS | LEASES | SECRETS | definitions(domain) | elsewhere_leased(domain),
-                NAMESPACES | EVENTS | definitions(domain) | elsewhere_leased(domain),
+                NAMESPACES | EVENTS | LEASES | SECRETS | crd_permissions(domain) | peer_lease_permissions(domain),
+                NAMESPACES | EVENTS | crd_permissions(domain) | peer_lease_permissions(domain),
             )
             for domain in (Domain.ACCOUNT, Domain.SCHEMA)
         ),
     ],
 )
 def test_process_has_exact_permissions_outside_freehold_groups(
-    release: Release, component: str, here: set[Permission], elsewhere: set[Permission]
+    release: Release, component: str, in_release_namespace: set[Permission], in_other_namespace: set[Permission]
 ) -> None:
-    for namespace, expected in ((NAMESPACE, here), ("default", elsewhere)):
-        granted = permissions(release, service_account(component), namespace) - anybodys(release, namespace)
+    for namespace, expected in ((NAMESPACE, in_release_namespace), ("default", in_other_namespace)):
+        granted = permissions(release, service_account(component), namespace) - baseline_permissions(release, namespace)
         assert {each for each in granted if each[0] not in GROUPS} == expected
 
 
@@ -127,7 +127,7 @@ def test_process_has_exact_permissions_outside_freehold_groups(
 def test_process_has_exact_permissions_on_freehold_resources(
     release: Release, component: str, resource: str, expected: set[str]
 ) -> None:
-    assert of_ours(permissions(release, service_account(component), "default"), resource) == expected
+    assert freehold_verbs(permissions(release, service_account(component), "default"), resource) == expected
 
 
 @pytest.mark.parametrize("component", ["webhook", "account", "schema"])
@@ -139,12 +139,12 @@ def test_process_can_only_write_claims_and_its_own_domain(release: Release, comp
         "schema": ("providerconfigs/status",),
     }
     patched = {*own, *(f"{each}/status" for each in own), *shared[component]}
-    beyond_reading = on_our_kinds(release, service_account(component), NAMESPACE).difference(
-        product({*DECLARABLE, "claims"}, READ)
+    non_read = freehold_permissions(release, service_account(component), NAMESPACE).difference(
+        product({*USER_RESOURCES, "claims"}, READ)
     )
-    assert beyond_reading == {*product(patched, ["patch"]), *product(["claims"], ["create", "update", "delete"])}
+    assert non_read == {*product(patched, ["patch"]), *product(["claims"], ["create", "update", "delete"])}
     for path in "/api/v1/namespaces/kube-system/secrets", "/metrics":
-        assert "forbidden: User" in refusal(partial(release.api(service_account(component)).get, path))
+        assert "forbidden: User" in denial_message(partial(release.api(service_account(component)).get, path))
 
 
 def test_role_binding_grants_secret_access_in_namespace(release: Release) -> None:
@@ -165,27 +165,29 @@ def team(release: Release) -> Release:
 
     def aggregated() -> bool:
         """Return whether the controller manager has aggregated Freehold's rules into the built-in roles."""
-        least = {"view": READ, "edit": EDIT, "admin": EDIT}
-        return all(of_ours(permissions(release, user, TEAM), "databases") >= verbs for user, verbs in least.items())
+        minimum = {"view": READ, "edit": EDIT, "admin": EDIT}
+        return all(
+            freehold_verbs(permissions(release, user, TEAM), "databases") >= verbs for user, verbs in minimum.items()
+        )
 
-    until(aggregated, AGGREGATED_SECONDS, "our rules to be part of the built-in roles")
+    wait_until(aggregated, AGGREGATION_TIMEOUT_SECONDS, "our rules to be part of the built-in roles")
     return release
 
 
 @pytest.mark.parametrize("role", ["view", "edit", "admin"])
 def test_builtin_and_freehold_roles_grant_exact_permissions_in_namespace(team: Release, role: str) -> None:
-    ours = f"freehold-{role}"
-    team.bind(ours, ours, ours, TEAM)
-    edited = set() if role == "view" else DECLARABLE - {"sqlstatements", "postgresclusterclasses"}
-    for user in role, ours:
-        assert on_our_kinds(team, user, TEAM) == {*product(DECLARABLE, READ), *product(edited, EDIT)}
-        assert not on_our_kinds(team, user, "default")
+    freehold_role = f"freehold-{role}"
+    team.bind(freehold_role, freehold_role, freehold_role, TEAM)
+    edited = set() if role == "view" else USER_RESOURCES - {"sqlstatements", "postgresclusterclasses"}
+    for user in role, freehold_role:
+        assert freehold_permissions(team, user, TEAM) == {*product(USER_RESOURCES, READ), *product(edited, EDIT)}
+        assert not freehold_permissions(team, user, "default")
 
 
 @pytest.mark.parametrize("user", ["view", "edit", "admin"])
 @pytest.mark.parametrize("resource", ["claims", "databases/status", "providerconfigs/status"])
 def test_namespace_roles_cannot_access_claims_or_status(team: Release, user: str, resource: str) -> None:
-    assert not of_ours(permissions(team, user, TEAM), resource)
+    assert not freehold_verbs(permissions(team, user, TEAM), resource)
 
 
 def test_editor_can_write_and_viewer_can_only_read(team: Release) -> None:
@@ -200,12 +202,12 @@ def test_editor_can_write_and_viewer_can_only_read(team: Release) -> None:
     editor.create(database)
     assert "edited" in [each["metadata"]["name"] for each in viewer.items(databases)]
     path, label = f"{databases}/edited", {"metadata": {"labels": {"seen": "yes"}}}
-    refusals = [
-        refusal(lambda: viewer.patch(path, label)),
-        refusal(lambda: editor.patch(f"{path}/status", {"status": {"observedGeneration": 1}})),
-        refusal(lambda: editor.items(CLAIMS)),
+    denials = [
+        denial_message(lambda: viewer.patch(path, label)),
+        denial_message(lambda: editor.patch(f"{path}/status", {"status": {"observedGeneration": 1}})),
+        denial_message(lambda: editor.items(CLAIMS)),
     ]
-    assert all("is forbidden: User" in refused for refused in refusals)
+    assert all("is forbidden: User" in denial for denial in denials)
     editor.patch(path, label)
     editor.delete(path)
 
@@ -213,4 +215,4 @@ def test_editor_can_write_and_viewer_can_only_read(team: Release) -> None:
 @pytest.mark.parametrize(("role", "expected"), [("claims-view", READ), ("claims-admin", READ | {"delete"})])
 def test_claim_roles_grant_exact_verbs(release: Release, role: str, expected: set[str]) -> None:
     release.bind(role, f"freehold-{role}", role)
-    assert of_ours(permissions(release, role, "default"), "claims") == expected
+    assert freehold_verbs(permissions(release, role, "default"), "claims") == expected

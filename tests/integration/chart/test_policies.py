@@ -10,33 +10,38 @@ from typing import Any
 import pytest
 
 from freehold.kinds.kind import Domain
-from freehold_devstack.api import Api, Manifest
-from freehold_devstack.processes import until
-from tests.harness.apiserver import refusal
+from freehold_devstack.api import ApiClient, Manifest
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import denial_message
 from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, service_account
 
 ADMINISTRATOR = "alice"
 EDITOR = "eve"
 BACKUP = "system:serviceaccount:velero:velero"
-COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"
+GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"
 WEBHOOK = service_account("webhook")
 ACCOUNT = service_account("account")
 SCHEMA = service_account("schema")
 OTHER_ACCOUNT = "system:serviceaccount:other:other-freehold-account"
 
-EVIDENCE = {"how": "created", "createdOn": "2026-01-01T00:00:00.000Z", "role": "R", "time": "2026-01-01T00:00:00Z"}
-PARTS = {
-    "evidence": EVIDENCE,
+OWNERSHIP_PROOF = {
+    "how": "created",
+    "createdOn": "2026-01-01T00:00:00.000Z",
+    "role": "R",
+    "time": "2026-01-01T00:00:00Z",
+}
+PROTECTED_FIELDS = {
+    "evidence": OWNERSHIP_PROOF,
     "mark": {"attempt": 1, "outcome": "sent", "since": "2026-01-01T00:00:00Z"},
     "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
 }
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
-OTHER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
+OTHER_HOLDER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
 
-ALONE = "claims are written by Freehold alone"
+CLAIM_DENIAL = "claims are written by Freehold alone"
 CLAIM = f"{CLAIMS}/{'a' * 52}"
 PROVIDERS = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/providerconfigs"
-PROVEN = f"{PROVIDERS}/proven"
+PROVIDER_PATH = f"{PROVIDERS}/proven"
 
 
 def claim(**parts: object) -> dict[str, Any]:
@@ -57,7 +62,7 @@ def users(release: Release) -> None:
     release.create(f"{RBAC}/v1", "ClusterRole", "edit-everything", rules=[rule])
     release.bind(EDITOR, "edit-everything", EDITOR)
     dry_run = partial(release.api(ADMINISTRATOR).create, claim(), dryRun="All")
-    until(lambda: bool(refusal(dry_run)), READY_SECONDS, "the policies to take effect")
+    wait_until(lambda: bool(denial_message(dry_run)), READY_SECONDS, "the policies to take effect")
 
 
 @pytest.fixture
@@ -66,60 +71,62 @@ def clean(release: Release) -> Iterator[None]:
     release.api().delete(CLAIMS)
 
 
-def created(release: Release, user: str, manifest: Manifest, **query: str) -> str:
+def try_create(release: Release, user: str, manifest: Manifest, **query: str) -> str:
     """Create an object as `user`. Like all helpers here, return the denial message or an empty string."""
-    return refusal(lambda: release.api(user).create(manifest, **query))
+    return denial_message(lambda: release.api(user).create(manifest, **query))
 
 
-def patched(release: Release, user: str, changes: Manifest, path: str = CLAIM) -> str:
-    return refusal(lambda: release.api(user).patch(path, changes))
+def try_patch(release: Release, user: str, changes: Manifest, path: str = CLAIM) -> str:
+    return denial_message(lambda: release.api(user).patch(path, changes))
 
 
-def replaced(release: Release, user: str, change: dict[str, Any], path: str = CLAIM) -> str:
+def try_replace(release: Release, user: str, change: dict[str, Any], path: str = CLAIM) -> str:
     """Replace an object with changed spec fields. A value of None removes the field."""
     manifest = release.api().request("GET", path).json()
     manifest["spec"] = {key: value for key, value in (manifest["spec"] | change).items() if value is not None}
-    return refusal(lambda: release.api(user).request("PUT", path, manifest, fieldValidation="Strict"))
+    return denial_message(lambda: release.api(user).request("PUT", path, manifest, fieldValidation="Strict"))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
-@pytest.mark.parametrize("verb", [Api.create, Api.apply])
-def test_users_cannot_create_claims(release: Release, user: str, verb: Callable[[Api, Manifest], object]) -> None:
-    assert ALONE in refusal(lambda: verb(release.api(user), claim()))
+@pytest.mark.parametrize("verb", [ApiClient.create, ApiClient.apply])
+def test_users_cannot_create_claims(release: Release, user: str, verb: Callable[[ApiClient, Manifest], object]) -> None:
+    assert CLAIM_DENIAL in denial_message(lambda: verb(release.api(user), claim()))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 @pytest.mark.parametrize(
-    "change", [*({part: PARTS[part]} for part in PARTS), {"holder": OTHER}], ids=[*PARTS, "holder"]
+    "change",
+    [*({part: PROTECTED_FIELDS[part]} for part in PROTECTED_FIELDS), {"holder": OTHER_HOLDER}],
+    ids=[*PROTECTED_FIELDS, "holder"],
 )
 def test_users_cannot_modify_claims(release: Release, user: str, change: dict[str, Any]) -> None:
-    assert not created(release, ACCOUNT, claim())
-    assert ALONE in replaced(release, user, change)
-    assert ALONE in patched(release, user, {"spec": change})
+    assert not try_create(release, ACCOUNT, claim())
+    assert CLAIM_DENIAL in try_replace(release, user, change)
+    assert CLAIM_DENIAL in try_patch(release, user, {"spec": change})
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("metadata", [{"labels": {"freehold.dev/holder": "x"}}, {"finalizers": ["example.com/hold"]}])
 def test_users_cannot_set_claim_labels_or_finalizers(release: Release, metadata: Manifest) -> None:
-    assert not created(release, ACCOUNT, claim())
-    assert ALONE in patched(release, EDITOR, {"metadata": metadata})
+    assert not try_create(release, ACCOUNT, claim())
+    assert CLAIM_DENIAL in try_patch(release, EDITOR, {"metadata": metadata})
 
 
 def test_foreground_deletion_of_claim_completes(release: Release) -> None:
-    assert not created(release, ACCOUNT, claim(**PARTS))
+    assert not try_create(release, ACCOUNT, claim(**PROTECTED_FIELDS))
     release.api(ADMINISTRATOR).delete(CLAIM, propagationPolicy="Foreground")
-    until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be gone")
+    wait_until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be gone")
 
 
 @pytest.mark.usefixtures("clean")
 def test_garbage_collector_cannot_change_claim_spec(release: Release) -> None:
-    assert not created(release, ACCOUNT, claim())
-    release.bind("collector", "cluster-admin", COLLECTOR)
+    assert not try_create(release, ACCOUNT, claim())
+    release.bind("collector", "cluster-admin", GARBAGE_COLLECTOR)
     try:
-        assert not replaced(release, COLLECTOR, {})
-        assert ALONE in replaced(release, COLLECTOR, {"evidence": EVIDENCE})
+        assert not try_replace(release, GARBAGE_COLLECTOR, {})
+        assert CLAIM_DENIAL in try_replace(release, GARBAGE_COLLECTOR, {"evidence": OWNERSHIP_PROOF})
     finally:
         release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/collector")
 
@@ -127,13 +134,13 @@ def test_garbage_collector_cannot_change_claim_spec(release: Release) -> None:
 @pytest.mark.usefixtures("clean")
 def test_claim_restorer_can_create_but_not_modify_claims(release: Release) -> None:
     release.bind("velero", "cluster-admin", BACKUP)
-    assert ALONE in created(release, BACKUP, claim(**PARTS))
+    assert CLAIM_DENIAL in try_create(release, BACKUP, claim(**PROTECTED_FIELDS))
     release.install(f"claimRestorers={{{BACKUP}}}")
     try:
-        until(lambda: not created(release, BACKUP, claim(**PARTS)), 15.0, "claims to be restorable")
-        assert ALONE in replaced(release, BACKUP, {"holder": OTHER})
-        assert not patched(release, BACKUP, {"metadata": {"managedFields": [{}]}})
-        assert ALONE in patched(release, BACKUP, {"metadata": {"labels": {"a": "b"}}})
+        wait_until(lambda: not try_create(release, BACKUP, claim(**PROTECTED_FIELDS)), 15.0, "claims to be restorable")
+        assert CLAIM_DENIAL in try_replace(release, BACKUP, {"holder": OTHER_HOLDER})
+        assert not try_patch(release, BACKUP, {"metadata": {"managedFields": [{}]}})
+        assert CLAIM_DENIAL in try_patch(release, BACKUP, {"metadata": {"labels": {"a": "b"}}})
     finally:
         release.install()
 
@@ -144,21 +151,21 @@ def test_tenant_cannot_write_release_lease(release: Release, domain: Domain) -> 
         metadata = {"name": name, "namespace": "default"}
         return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata}
 
-    tenant, taken = f"tenant-of-{domain.value}", lease(f"freehold-{domain.value}")
+    tenant, reserved = f"tenant-of-{domain.value}", lease(f"freehold-{domain.value}")
     rule = {"apiGroups": ["coordination.k8s.io"], "resources": ["leases"], "verbs": ["*"]}
     release.create(f"{RBAC}/v1", "ClusterRole", tenant, rules=[rule])
     release.bind(tenant, tenant, tenant, "default")
-    assert not created(release, tenant, lease("own"), dryRun="All")
-    assert "would stop Freehold" in created(release, tenant, taken)
-    assert not created(release, ADMINISTRATOR, taken)
+    assert not try_create(release, tenant, lease("own"), dryRun="All")
+    assert "would stop Freehold" in try_create(release, tenant, reserved)
+    assert not try_create(release, ADMINISTRATOR, reserved)
     path = f"/apis/coordination.k8s.io/v1/namespaces/default/leases/freehold-{domain.value}"
-    assert "would stop Freehold" in replaced(release, tenant, {"holderIdentity": "x"}, path)
+    assert "would stop Freehold" in try_replace(release, tenant, {"holderIdentity": "x"}, path)
     release.api(tenant).delete(path)
 
 
 @pytest.mark.usefixtures("clean")
 def test_administrator_can_delete_claim(release: Release) -> None:
-    assert not created(release, ACCOUNT, claim(**PARTS))
+    assert not try_create(release, ACCOUNT, claim(**PROTECTED_FIELDS))
     release.api(ADMINISTRATOR).delete(CLAIM)
 
 
@@ -168,13 +175,13 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
     release.install(WITH_CRDS, "otherReleases={other/other-freehold}")
     other.install("watchNamespaces={team-a}", "otherReleases={freehold/freehold}")
     try:
-        until(
-            lambda: not created(release, OTHER_ACCOUNT, claim(**PARTS)),
+        wait_until(
+            lambda: not try_create(release, OTHER_ACCOUNT, claim(**PROTECTED_FIELDS)),
             15.0,
             "a claim of the other",
         )
-        assert not replaced(release, SCHEMA, {"intent": None})
-        assert ALONE in replaced(release, ADMINISTRATOR, {"evidence": None})
+        assert not try_replace(release, SCHEMA, {"intent": None})
+        assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"evidence": None})
     finally:
         other.uninstall()
         release.install()
@@ -183,61 +190,61 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("controller", [ACCOUNT, SCHEMA])
 def test_controller_can_set_and_clear_protected_fields(release: Release, controller: str) -> None:
-    assert not created(release, controller, claim())
-    assert not replaced(release, controller, PARTS)
-    assert not replaced(release, controller, dict.fromkeys(PARTS))
+    assert not try_create(release, controller, claim())
+    assert not try_replace(release, controller, PROTECTED_FIELDS)
+    assert not try_replace(release, controller, dict.fromkeys(PROTECTED_FIELDS))
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PARTS)
+@pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_cannot_create_claim_with_protected_fields(release: Release, part: str) -> None:
-    assert created(release, WEBHOOK, claim(**{part: PARTS[part]}))
-    assert not created(release, WEBHOOK, claim())
+    assert try_create(release, WEBHOOK, claim(**{part: PROTECTED_FIELDS[part]}))
+    assert not try_create(release, WEBHOOK, claim())
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PARTS)
+@pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_cannot_change_protected_fields_for_same_holder(release: Release, part: str) -> None:
-    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
-    assert replaced(release, WEBHOOK, {part: None})
-    assert replaced(release, WEBHOOK, {part: None, "holder": HOLDER | {"uid": "2"}})
-    assert replaced(release, WEBHOOK, PARTS)
-    assert not replaced(release, WEBHOOK, {"holder": HOLDER | {"uid": "2", "since": "2026-01-01T00:00:00Z"}})
+    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+    assert try_replace(release, WEBHOOK, {part: None})
+    assert try_replace(release, WEBHOOK, {part: None, "holder": HOLDER | {"uid": "2"}})
+    assert try_replace(release, WEBHOOK, PROTECTED_FIELDS)
+    assert not try_replace(release, WEBHOOK, {"holder": HOLDER | {"uid": "2", "since": "2026-01-01T00:00:00Z"}})
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PARTS)
+@pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_must_clear_protected_fields_when_changing_holder(release: Release, part: str) -> None:
-    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
-    assert replaced(release, WEBHOOK, {"holder": OTHER})
-    assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
+    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+    assert try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER})
+    assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PARTS)
+@pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Release, part: str) -> None:
-    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
-    assert "only gives back a claim as it was created" in given_back(release)
-    assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
-    assert "only gives back a claim as it was created" in given_back(release)
+    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+    assert "only gives back a claim as it was created" in try_delete_as_webhook(release)
+    assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
+    assert "only gives back a claim as it was created" in try_delete_as_webhook(release)
 
 
 def test_webhook_can_delete_unmodified_claim(release: Release) -> None:
-    assert not created(release, WEBHOOK, claim())
-    assert not given_back(release)
+    assert not try_create(release, WEBHOOK, claim())
+    assert not try_delete_as_webhook(release)
 
 
-def given_back(release: Release) -> str:
+def try_delete_as_webhook(release: Release) -> str:
     """Delete the claim as the webhook, which cannot list claims. Return the denial message, if any."""
-    return refusal(lambda: release.api(WEBHOOK).delete(CLAIM))
+    return denial_message(lambda: release.api(WEBHOOK).delete(CLAIM))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ACCOUNT, WEBHOOK])
 def test_claim_identity_is_immutable(release: Release, user: str) -> None:
-    assert not created(release, user, claim())
+    assert not try_create(release, user, claim())
     moved = {"identity": claim()["spec"]["identity"] | {"fqn": '"OTHER"'}}
-    assert "identity can't be changed" in replaced(release, user, moved)
+    assert "identity can't be changed" in try_replace(release, user, moved)
 
 
 @pytest.fixture
@@ -255,10 +262,10 @@ def provider_config(release: Release) -> Iterator[None]:
     }
     release.api().create(manifest)
     yield
-    release.api().delete(PROVEN)
+    release.api().delete(PROVIDER_PATH)
 
 
-def report(release: Release, user: str, **status: object) -> str:
+def try_apply_status(release: Release, user: str, **status: object) -> str:
     """Apply status fields to the ProviderConfig as a controller does."""
     manifest = {
         "apiVersion": "snowflake.freehold.dev/v1alpha1",
@@ -266,20 +273,22 @@ def report(release: Release, user: str, **status: object) -> str:
         "metadata": {"name": "proven", "namespace": "default"},
         "status": status,
     }
-    apply = partial(release.api(user).request, "PATCH", f"{PROVEN}/status", manifest, "application/apply-patch+yaml")
-    return refusal(lambda: apply(fieldManager=user.rpartition(":")[2], force="true", fieldValidation="Strict"))
+    apply = partial(
+        release.api(user).request, "PATCH", f"{PROVIDER_PATH}/status", manifest, "application/apply-patch+yaml"
+    )
+    return denial_message(lambda: apply(fieldManager=user.rpartition(":")[2], force="true", fieldValidation="Strict"))
 
 
 @pytest.mark.usefixtures("provider_config")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 def test_users_cannot_forge_verified_account(release: Release, user: str) -> None:
     forged = {"status": {"account": {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}}}
-    assert "account controller alone writes it" in patched(release, user, forged, f"{PROVEN}/status")
+    assert "account controller alone writes it" in try_patch(release, user, forged, f"{PROVIDER_PATH}/status")
     api = release.api(user)
-    whole = api.patch(PROVEN, forged)
-    assert "account" not in whole.get("status", {})
-    api.request("PUT", PROVEN, whole | forged)
-    api.create({**whole, "metadata": {"name": "copy", "namespace": "default"}, **forged})
+    patched_config = api.patch(PROVIDER_PATH, forged)
+    assert "account" not in patched_config.get("status", {})
+    api.request("PUT", PROVIDER_PATH, patched_config | forged)
+    api.create({**patched_config, "metadata": {"name": "copy", "namespace": "default"}, **forged})
     for name in ("proven", "copy"):
         assert "account" not in api.request("GET", f"{PROVIDERS}/{name}").json().get("status", {})
     release.api().delete(f"{PROVIDERS}/copy")
@@ -287,12 +296,12 @@ def test_users_cannot_forge_verified_account(release: Release, user: str) -> Non
 
 @pytest.mark.usefixtures("provider_config")
 def test_only_account_controller_can_write_verified_account(release: Release) -> None:
-    proven = {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}
-    assert "account controller alone writes it" in report(release, ADMINISTRATOR, account=proven)
-    assert report(release, SCHEMA, account=proven)
-    assert not report(release, ACCOUNT, account=proven)
-    assert report(release, ADMINISTRATOR, account=proven | {"key": "R.OTHER"})
-    assert not report(release, ADMINISTRATOR, role="R")
+    account = {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}
+    assert "account controller alone writes it" in try_apply_status(release, ADMINISTRATOR, account=account)
+    assert try_apply_status(release, SCHEMA, account=account)
+    assert not try_apply_status(release, ACCOUNT, account=account)
+    assert try_apply_status(release, ADMINISTRATOR, account=account | {"key": "R.OTHER"})
+    assert not try_apply_status(release, ADMINISTRATOR, role="R")
 
 
 @pytest.mark.usefixtures("provider_config")
@@ -300,9 +309,9 @@ def test_only_account_controller_can_write_verified_account(release: Release) ->
 def test_other_controllers_can_only_write_recent_drops_in_provider_status(
     release: Release, other: dict[str, str]
 ) -> None:
-    assert not report(release, ACCOUNT, role="R", version="1")
-    told = report(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other)
-    assert ("write recentDrops alone" in told) == bool(other)
+    assert not try_apply_status(release, ACCOUNT, role="R", version="1")
+    denial = try_apply_status(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other)
+    assert ("write recentDrops alone" in denial) == bool(other)
 
 
 @pytest.mark.parametrize(
@@ -316,6 +325,6 @@ def test_other_controllers_can_only_write_recent_drops_in_provider_status(
     ],
 )
 def test_claims_and_leases_have_dedicated_flow_schemas(release: Release, user: str, path: str, schema: str) -> None:
-    said = release.kubectl("get", "--raw", path, "-v=8", user=user, check=False).stderr
-    found = release.api().request("GET", f"/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{schema}").json()
-    assert f"X-Kubernetes-Pf-Flowschema-Uid: {found['metadata']['uid']}" in said
+    stderr = release.kubectl("get", "--raw", path, "-v=8", user=user, check=False).stderr
+    flow_schema = release.api().request("GET", f"/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{schema}").json()
+    assert f"X-Kubernetes-Pf-Flowschema-Uid: {flow_schema['metadata']['uid']}" in stderr

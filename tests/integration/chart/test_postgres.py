@@ -17,15 +17,15 @@ from tests.integration.chart.test_permissions import (
     EVENTS,
     LEASES,
     READ,
-    anybodys,
-    elsewhere_leased,
-    of_ours,
+    baseline_permissions,
+    freehold_verbs,
+    peer_lease_permissions,
     permissions,
 )
 from tests.integration.chart.test_rendering import containers, of_kind
 
-ON = "postgres.enabled=true"
-MADE = {
+POSTGRES_ENABLED = "postgres.enabled=true"
+CHILD_PERMISSIONS = {
     (group, resource, verb)
     for group, resource in (
         ("", "secrets"),
@@ -48,18 +48,25 @@ DISCOVERY = {
 @pytest.fixture(scope="module")
 def enabled(release: Release) -> Iterator[Release]:
     """Upgrade the release with `postgres.enabled=true`."""
-    release.install(ON)
+    release.install(POSTGRES_ENABLED)
     yield release
     release.install()
 
 
 def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
-    expected = {NAMESPACE: EVENTS | LEASES | MADE | DISCOVERY, "default": EVENTS | MADE | DISCOVERY}
-    for namespace, rights in expected.items():
-        granted = permissions(enabled, service_account("postgres"), namespace) - anybodys(enabled, namespace)
-        assert {each for each in granted if each[0] not in GROUPS} == rights | elsewhere_leased(Domain.POSTGRES)
-        ours = {(name, verb) for group, name, verb in granted if group in GROUPS}
-        assert ours == {
+    expected = {
+        NAMESPACE: EVENTS | LEASES | CHILD_PERMISSIONS | DISCOVERY,
+        "default": EVENTS | CHILD_PERMISSIONS | DISCOVERY,
+    }
+    for namespace, expected_permissions in expected.items():
+        granted = permissions(enabled, service_account("postgres"), namespace) - baseline_permissions(
+            enabled, namespace
+        )
+        assert {each for each in granted if each[0] not in GROUPS} == expected_permissions | peer_lease_permissions(
+            Domain.POSTGRES
+        )
+        freehold_granted = {(name, verb) for group, name, verb in granted if group in GROUPS}
+        assert freehold_granted == {
             *(("claims", verb) for verb in (*READ, "create", "update", "delete")),
             *((path.plural, verb) for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES) for verb in (*READ, "patch")),
             *((f"{path.plural}/status", "patch") for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES)),
@@ -68,7 +75,7 @@ def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
 
 
 def test_namespaced_release_only_accesses_secrets_in_watched_namespaces(release: Release) -> None:
-    manifests = release.manifests(ON, "watchNamespaces={team-a,team-b}")
+    manifests = release.manifests(POSTGRES_ENABLED, "watchNamespaces={team-a,team-b}")
     bound = [each for each in manifests if each["metadata"]["name"] == "freehold-postgres-made" and "roleRef" in each]
     assert {(each["kind"], each["metadata"]["namespace"]) for each in bound} == {
         ("RoleBinding", "team-a"),
@@ -78,7 +85,7 @@ def test_namespaced_release_only_accesses_secrets_in_watched_namespaces(release:
 
 
 def test_postgres_controller_gets_no_snowflake_settings(release: Release) -> None:
-    container = containers(release.manifests(ON, "workloadIdentity.enabled=true"))["postgres"]
+    container = containers(release.manifests(POSTGRES_ENABLED, "workloadIdentity.enabled=true"))["postgres"]
     assert container["command"] == ["freehold-postgres"]
     assert {each.partition("=")[0] for each in container["args"]} == {
         *("--health-port", "--namespace", "--identity", "--conflict-detail", "--log-level", "--log-format"),
@@ -94,21 +101,24 @@ def test_nothing_is_rendered_when_postgres_is_disabled(release: Release) -> None
 
 
 def test_read_only_mode_rejects_postgres(release: Release) -> None:
-    refused = release.render(ON, "mode=ReadOnly", check=False)
-    assert refused.returncode != 0
-    assert "set postgres.enabled=false" in refused.stderr
+    result = release.render(POSTGRES_ENABLED, "mode=ReadOnly", check=False)
+    assert result.returncode != 0
+    assert "set postgres.enabled=false" in result.stderr
 
 
 def test_editing_classes_requires_dedicated_role(enabled: Release) -> None:
     user = "platform"
     role = "freehold-postgresclusterclasses-edit"
     enabled.bind(user, role, user)
-    assert of_ours(permissions(enabled, user, "default"), CLUSTER_CLASSES.plural) == EDIT
+    assert freehold_verbs(permissions(enabled, user, "default"), CLUSTER_CLASSES.plural) == EDIT
     roles = of_kind(enabled.manifests(), "ClusterRole")
     for name in ("freehold-admin", "freehold-edit", "freehold-view"):
-        [found] = (each for each in roles if each["metadata"]["name"] == name)
+        [cluster_role] = (each for each in roles if each["metadata"]["name"] == name)
         verbs = {
-            verb for rule in found["rules"] if CLUSTER_CLASSES.plural in rule["resources"] for verb in rule["verbs"]
+            verb
+            for rule in cluster_role["rules"]
+            if CLUSTER_CLASSES.plural in rule["resources"]
+            for verb in rule["verbs"]
         }
         assert verbs == READ
 

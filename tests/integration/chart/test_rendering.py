@@ -11,9 +11,9 @@ import yaml
 
 from freehold.claim_contest import ROLLBACK_TIMEOUT_SECONDS
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
-from tests.harness.apiserver import refusal
-from tests.harness.chart import CHART, NAMESPACE, parsed
-from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, built_in
+from tests.harness.apiserver import denial_message
+from tests.harness.chart import CHART, NAMESPACE, parse_manifests
+from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
 
 
 def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
@@ -40,7 +40,7 @@ def test_controller_replicas_are_unset_by_default(release: Release) -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "complaint"),
+    ("value", "message"),
     [
         ("image.tga=1", "additional properties 'tga' not allowed"),
         ("webhook.replica=1", "additional properties 'replica' not allowed"),
@@ -66,10 +66,10 @@ def test_controller_replicas_are_unset_by_default(release: Release) -> None:
         ("image.registry=", "set image.registry to the registry that Freehold's images were pushed to"),
     ],
 )
-def test_invalid_value_is_rejected_by_name(release: Release, value: str, complaint: str) -> None:
-    refused = release.render(value, check=False)
-    assert refused.returncode != 0
-    assert complaint in refused.stderr
+def test_invalid_value_is_rejected_by_name(release: Release, value: str, message: str) -> None:
+    result = release.render(value, check=False)
+    assert result.returncode != 0
+    assert message in result.stderr
 
 
 STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")
@@ -77,7 +77,7 @@ STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=
 
 @pytest.mark.parametrize("values", [(), STRICT])
 def test_api_server_accepts_builtin_kinds_unchanged(release: Release, values: tuple[str, ...]) -> None:
-    release.dry_run(built_in(release.manifests(WITH_CRDS, *values)))
+    release.dry_run(builtin_manifests(release.manifests(WITH_CRDS, *values)))
 
 
 @pytest.mark.go
@@ -91,7 +91,7 @@ def test_provided_certificates_change_no_permission_or_policy(release: Release) 
 
     def common(*values: str) -> list[dict[str, Any]]:
         different = ("Deployment", "ValidatingWebhookConfiguration")
-        return [each for each in built_in(release.manifests(*values)) if each["kind"] not in different]
+        return [each for each in builtin_manifests(release.manifests(*values)) if each["kind"] not in different]
 
     assert common(*release.values) == common()
 
@@ -101,7 +101,7 @@ def test_rendering_is_deterministic(release: Release) -> None:
 
 
 def test_crds_match_generated_files_and_are_kept_on_uninstall(release: Release) -> None:
-    definitions = of_kind(parsed(release.render().stdout), "CustomResourceDefinition")
+    definitions = of_kind(parse_manifests(release.render().stdout), "CustomResourceDefinition")
     rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
     generated = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in sorted((ROOT / "crds").glob("*.yaml"))]
     assert sorted(rendered) == sorted(definition["metadata"]["name"] for definition in generated)
@@ -129,28 +129,30 @@ def test_crds_can_be_disabled(release: Release) -> None:
     ],
 )
 def test_standalone_certificate_manifests_match_chart(release: Release, name: str, values: tuple[str, ...]) -> None:
-    charted = [each for each in release.manifests(*values) if each["apiVersion"] == "cert-manager.io/v1"]
-    assert without_labels(charted) == without_labels(plain(name))
+    from_chart = [each for each in release.manifests(*values) if each["apiVersion"] == "cert-manager.io/v1"]
+    assert without_labels(from_chart) == without_labels(standalone_manifests(name))
 
 
 @pytest.mark.go
 def test_api_server_accepts_standalone_manifests(default_release: Release) -> None:
-    default_release.dry_run([each for path in (ROOT / "certs").glob("*.yaml") for each in plain(path.name)])
+    default_release.dry_run(
+        [each for path in (ROOT / "certs").glob("*.yaml") for each in standalone_manifests(path.name)]
+    )
 
 
 def test_standalone_self_managed_manifests_grant_same_permissions_as_chart(release: Release) -> None:
-    charted = release.manifests("certificates.mode=selfManaged")
-    ours = [each for each in charted if each["metadata"]["name"] == "freehold-webhook-authority"]
-    manifests = plain("self-managed.yaml")
-    assert without_labels(ours) == without_labels(
+    from_chart = release.manifests("certificates.mode=selfManaged")
+    ca_manifests = [each for each in from_chart if each["metadata"]["name"] == "freehold-webhook-authority"]
+    manifests = standalone_manifests("self-managed.yaml")
+    assert without_labels(ca_manifests) == without_labels(
         [each for each in manifests if each["metadata"]["name"] == "freehold-webhook-authority"]
     )
     [bundle] = of_kind(manifests, "ClusterRole")
-    [role] = (each for each in of_kind(charted, "ClusterRole") if each["metadata"]["name"] == "freehold-webhook")
+    [role] = (each for each in of_kind(from_chart, "ClusterRole") if each["metadata"]["name"] == "freehold-webhook")
     assert all(rule in role["rules"] for rule in bundle["rules"])
 
 
-def plain(name: str) -> list[dict[str, Any]]:
+def standalone_manifests(name: str) -> list[dict[str, Any]]:
     """Load a manifest file for installations without Helm."""
     return list(yaml.safe_load_all((ROOT / "certs" / name).read_text()))
 
@@ -230,9 +232,9 @@ def test_monitoring_scrapes_every_pod_and_includes_alerts(release: Release) -> N
 
 def test_extra_env_reaches_every_process(release: Release) -> None:
     values = ("extraEnv[0].name=OTEL_EXPORTER_OTLP_ENDPOINT", "extraEnv[0].value=http://collector:4318")
-    found = containers(release.manifests(*values))
-    assert found.keys() == {"webhook", "account", "schema"}
-    for container in found.values():
+    by_container = containers(release.manifests(*values))
+    assert by_container.keys() == {"webhook", "account", "schema"}
+    for container in by_container.values():
         assert container["env"][-1] == {"name": "OTEL_EXPORTER_OTLP_ENDPOINT", "value": "http://collector:4318"}
 
 
@@ -245,8 +247,8 @@ def test_allowed_hosts_reach_every_process(release: Release) -> None:
 def test_allowed_privileged_roles_reach_every_process_and_default_to_none(release: Release) -> None:
     for values, expected in ((), []), (("allowedPrivilegedRoles={ORGADMIN,ACCOUNTADMIN}",), ["ORGADMIN,ACCOUNTADMIN"]):
         for container in containers(release.manifests(*values)).values():
-            given = [each for each in container["args"] if each.startswith("--allowed-privileged-roles=")]
-            assert [each.partition("=")[2] for each in given] == expected
+            actual = [each for each in container["args"] if each.startswith("--allowed-privileged-roles=")]
+            assert [each.partition("=")[2] for each in actual] == expected
 
 
 def test_workload_identity_namespaces_reach_every_process_and_default_to_release_namespace(
@@ -259,7 +261,7 @@ def test_workload_identity_namespaces_reach_every_process_and_default_to_release
 
 def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release: Release) -> None:
     def tokens(*values: str) -> dict[str, Any]:
-        found = {}
+        by_container = {}
         for deployment in of_kind(release.manifests(*values), "Deployment"):
             pod = deployment["spec"]["template"]["spec"]
             for source in (
@@ -269,13 +271,13 @@ def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release
                 assert "--workload-identity-token=/var/run/secrets/snowflake/token" in container["args"]
                 mount = {"name": "snowflake", "mountPath": "/var/run/secrets/snowflake", "readOnly": True}
                 assert mount in container["volumeMounts"]
-                found[container["name"]] = source["serviceAccountToken"]
-        return found
+                by_container[container["name"]] = source["serviceAccountToken"]
+        return by_container
 
     assert tokens() == {}
-    given = tokens("workloadIdentity.enabled=true", "workloadIdentity.audience=https://snowflake.example")
-    assert given.keys() == {"account", "schema"}
-    assert {(each["path"], each["audience"]) for each in given.values()} == {("token", "https://snowflake.example")}
+    actual = tokens("workloadIdentity.enabled=true", "workloadIdentity.audience=https://snowflake.example")
+    assert actual.keys() == {"account", "schema"}
+    assert {(each["path"], each["audience"]) for each in actual.values()} == {("token", "https://snowflake.example")}
 
 
 def test_pods_meet_restricted_security_standard(release: Release) -> None:
@@ -286,7 +288,7 @@ def test_pods_meet_restricted_security_standard(release: Release) -> None:
         create = partial(release.api().create, pod, dryRun="All")
         create()
         del spec["securityContext"]
-        assert 'violates PodSecurity "restricted' in refusal(create)
+        assert 'violates PodSecurity "restricted' in denial_message(create)
 
 
 def test_packaged_chart_includes_crds(release: Release, tmp_path: Path) -> None:

@@ -12,10 +12,10 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.chart.release import WITH_CRDS, Release
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
@@ -34,16 +34,16 @@ FULLNAME = "second-freehold"
 
 
 @dataclass(frozen=True)
-class Part:
+class Installation:
     """The watched namespace and the account controller of one release."""
 
     team: Tenant
-    controller: Controller
+    controller: ControllerProcess
 
 
 @pytest.fixture(scope="module")
-def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
-    started = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
+def emulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmulatorProcess]:
+    started = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
     yield started
     started.stop()
 
@@ -61,89 +61,101 @@ def releases(release: Release) -> Iterator[Release]:
 
 
 @pytest.fixture(scope="module")
-def parts(
-    releases: Release, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[tuple[Part, Part]]:
+def installations(
+    releases: Release, emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[tuple[Installation, Installation]]:
     """Run the account controllers of both releases against one Snowflake account."""
     folder = tmp_path_factory.mktemp("controllers")
     control_plane = releases.control_plane
-    options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--lease-duration=6", "--resync-interval=2")
+    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--lease-duration=6", "--resync-interval=2")
 
-    def part(team: str, namespace: str, fullname: str) -> Part:
-        tenant = Tenant(control_plane, endpoint, team)
+    def create_installation(team: str, namespace: str, fullname: str) -> Installation:
+        tenant = Tenant(control_plane, emulator, team)
         releases.create("v1", "Namespace", team)
         releases.bind(
             "freehold-secrets", "freehold-secrets", f"system:serviceaccount:{namespace}:{fullname}-account", team
         )
-        tenant.secret("default", PASSWORD)
-        tenant.provider("ANNA")
-        mine = (f"--watch-namespaces={team}", f"--installation-id={namespace}")
-        return Part(
+        tenant.apply_secret("default", PASSWORD)
+        tenant.apply_provider("ANNA")
+        own_options = (f"--watch-namespaces={team}", f"--installation-id={namespace}")
+        return Installation(
             tenant,
-            Controller(control_plane, "account", folder, *options, *mine, namespace=namespace, fullname=fullname),
+            ControllerProcess(
+                control_plane, "account", folder, *options, *own_options, namespace=namespace, fullname=fullname
+            ),
         )
 
-    both = part("team-1", NAMESPACE, "freehold"), part("team-2", "second", FULLNAME)
+    both = create_installation("team-1", NAMESPACE, "freehold"), create_installation("team-2", "second", FULLNAME)
     for each in both:
-        each.controller.begin()
+        each.controller.launch()
     try:
         for each in both:
-            each.controller.ready()
+            each.controller.wait_ready()
         yield both
     finally:
         for each in both:
             each.controller.kill()
 
 
-def creators(endpoint: Endpoint, database: str) -> set[str]:
+def creators(emulator: EmulatorProcess, database: str) -> set[str]:
     """Return the IDs of the installations that sent CREATE for a database."""
-    sent = (entry for entry in endpoint.since() if entry.text.startswith(f'CREATE DATABASE "{database}"'))
+    sent = (entry for entry in emulator.since() if entry.text.startswith(f'CREATE DATABASE "{database}"'))
     return {json.loads(entry.query_tag)["freehold"] for entry in sent}
 
 
-def told(reason: str, team: Tenant) -> set[str]:
+def event_messages(reason: str, team: Tenant) -> set[str]:
     """Return the messages of the Events with `reason` in the second release's namespace."""
-    found = team.control_plane.api.items("/api/v1/namespaces/second/events")
-    return {each["message"] for each in found if each["reason"] == reason}
+    events = team.control_plane.api.items("/api/v1/namespaces/second/events")
+    return {each["message"] for each in events if each["reason"] == reason}
 
 
-def test_each_release_reconciles_only_its_namespaces(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
-    first, second = parts
+def test_each_release_reconciles_only_its_namespaces(
+    installations: tuple[Installation, Installation], emulator: EmulatorProcess
+) -> None:
+    first, second = installations
     first.team.apply("Database", "one", spec={"name": "ONE"})
     second.team.apply("Database", "two", spec={"name": "TWO"})
-    first.team.ready("Database", "one")
-    second.team.ready("Database", "two")
-    assert (creators(endpoint, "ONE"), creators(endpoint, "TWO")) == ({NAMESPACE}, {"second"})
+    first.team.wait_ready("Database", "one")
+    second.team.wait_ready("Database", "two")
+    assert (creators(emulator, "ONE"), creators(emulator, "TWO")) == ({NAMESPACE}, {"second"})
 
 
-def test_object_has_one_owner_across_releases(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
-    first, second = parts
+def test_object_has_one_owner_across_releases(
+    installations: tuple[Installation, Installation], emulator: EmulatorProcess
+) -> None:
+    first, second = installations
     first.team.apply("Database", "shared", spec={"name": "SHARED"})
-    first.team.ready("Database", "shared")
+    first.team.wait_ready("Database", "shared")
     second.team.apply("Database", "shared", spec={"name": "SHARED"})
-    second.team.reaches("Database", "shared", "ConflictDetected")
-    assert creators(endpoint, "SHARED") == {NAMESPACE}
+    second.team.wait_for_reason("Database", "shared", "ConflictDetected")
+    assert creators(emulator, "SHARED") == {NAMESPACE}
 
 
-def test_overlapping_release_starts_only_after_first_stops(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
-    first, second = parts
+def test_overlapping_release_starts_only_after_first_stops(
+    installations: tuple[Installation, Installation], emulator: EmulatorProcess
+) -> None:
+    first, second = installations
     second.controller.stop()
     binding = ("create", "rolebinding", "of-the-second", "--clusterrole=freehold-secrets")
     first.team.kubectl(*binding, f"--serviceaccount=second:{FULLNAME}-account")
-    wider = second.controller.again("--watch-namespaces=team-1,team-2")
-    wider.begin()
+    wider = second.controller.new_replica("--watch-namespaces=team-1,team-2")
+    wider.launch()
     try:
-        why = (
+        message = (
             f"the release in namespace {NAMESPACE} works in namespace team-1: "
             "give each release watchNamespaces of its own"
         )
-        until(lambda: wider.why_not() == f"{why}\n", DEADLINE, "it to be not ready", wider.log.read_text)
-        assert f"this process can't work: {why}" in wider.log.read_text()
-        until(lambda: why in told("NamespacesTaken", first.team), DEADLINE, "an Event", wider.log.read_text)
+        wait_until(
+            lambda: wider.unready_reason() == f"{message}\n", DEADLINE, "it to be not ready", wider.log.read_text
+        )
+        assert f"this process can't work: {message}" in wider.log.read_text()
+        wait_until(
+            lambda: message in event_messages("NamespacesTaken", first.team), DEADLINE, "an Event", wider.log.read_text
+        )
         first.controller.stop()
         first.team.apply("Database", "later", spec={"name": "LATER"})
-        first.team.ready("Database", "later")
-        assert creators(endpoint, "LATER") == {"second"}
-        assert wider.why_not() is None
+        first.team.wait_ready("Database", "later")
+        assert creators(emulator, "LATER") == {"second"}
+        assert wider.unready_reason() is None
     finally:
         wider.kill()

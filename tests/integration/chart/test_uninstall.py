@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from freehold_devstack.processes import until
-from tests.harness.apiserver import refusal
+from freehold_devstack.processes import wait_until
+from tests.harness.apiserver import denial_message
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
 from tests.integration.chart.release import WITH_CRDS, Release
 
@@ -35,8 +35,8 @@ def test_uninstall_removes_strict_admission(release: Release) -> None:
     release.install("strictAdmission=true")
     release.uninstall()
     try:
-        until(
-            lambda: not refusal(lambda: release.api().create(database("free"), dryRun="All")),
+        wait_until(
+            lambda: not denial_message(lambda: release.api().create(database("free"), dryRun="All")),
             30.0,
             "resources to be taken without anybody being asked",
         )
@@ -49,8 +49,8 @@ def test_other_release_adopts_crds_with_take_ownership(release: Release) -> None
     other = ("install", "other", str(CHART), values, "--dry-run=server", "--disable-openapi-validation")
     release.uninstall()
     try:
-        refused = release.control_plane.helm(*other, check=False)
-        assert "invalid ownership metadata" in refused.stderr
+        result = release.control_plane.helm(*other, check=False)
+        assert "invalid ownership metadata" in result.stderr
         release.control_plane.helm(*other, "--take-ownership")
     finally:
         release.install()

@@ -14,18 +14,18 @@ import yaml
 
 from freehold.generate.chart import walk
 from freehold.generate.values import Values
-from freehold_devstack.controlplane import prebuilt
-from freehold_devstack.gomodule import FOLDER, GoModule
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
-from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, built_in
+from freehold_devstack.controlplane import prebuilt_binaries
+from freehold_devstack.gomodule import MODULES_DIR, GoModule
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, builtin_manifests
 from tests.integration.chart.test_rendering import containers, of_kind
 
 OPERATOR = GoModule(
-    FOLDER / "prometheus-operator", "Prometheus operator", "github.com/prometheus-operator/prometheus-operator", ()
+    MODULES_DIR / "prometheus-operator", "Prometheus operator", "github.com/prometheus-operator/prometheus-operator", ()
 )
-EVERY_FILE = Path(__file__).with_name("every_value.yaml")
-EVERY = yaml.safe_load(EVERY_FILE.read_text())
-OTHERS = {
+EVERY_VALUE_FILE = Path(__file__).with_name("every_value.yaml")
+EVERY_VALUE = yaml.safe_load(EVERY_VALUE_FILE.read_text())
+OTHER_VALUE_SETS = {
     "postgres": (
         *("webhook.enabled=false", "account.enabled=false", "schema.enabled=false", "postgres.enabled=true"),
         *("metrics.tls.enabled=true", "certificates.rootDuration=9000h", "postgres.podDisruptionBudget.enabled=false"),
@@ -39,54 +39,56 @@ OTHERS = {
 Objects = Mapping[tuple[str, str], Any]
 """Manifests by kind and name."""
 
-components = pytest.mark.parametrize("component", COMPONENTS)
+each_component = pytest.mark.parametrize("component", COMPONENTS)
 
 
 @pytest.fixture(scope="module")
-def every() -> Objects:
+def objects() -> Objects:
     """Render the chart with every_value.yaml."""
-    template = ("template", "freehold", CHART, "--namespace", NAMESPACE, "--skip-tests", "--values", EVERY_FILE)
-    rendered = subprocess.check_output((prebuilt().path("helm"), *template), text=True)
-    return {(each["kind"], each["metadata"]["name"]): each for each in parsed(rendered)}
+    template = ("template", "freehold", CHART, "--namespace", NAMESPACE, "--skip-tests", "--values", EVERY_VALUE_FILE)
+    rendered = subprocess.check_output((prebuilt_binaries().path("helm"), *template), text=True)
+    return {(each["kind"], each["metadata"]["name"]): each for each in parse_manifests(rendered)}
 
 
-def test_api_server_accepts_builtin_kinds_with_every_value(release: Release, every: Objects) -> None:
-    release.dry_run(built_in(list(every.values())))
+def test_api_server_accepts_builtin_kinds_with_every_value(release: Release, objects: Objects) -> None:
+    release.dry_run(builtin_manifests(list(objects.values())))
 
 
 @pytest.mark.go
 def test_api_server_with_cert_manager_and_prometheus_operator_accepts_every_value(
-    default_release: Release, every: Objects
+    default_release: Release, objects: Objects
 ) -> None:
     folder = OPERATOR.source() / "example/prometheus-operator-crd"
     files = [
         f"--filename={folder}/monitoring.coreos.com_{each}.yaml" for each in ("servicemonitors", "prometheusrules")
     ]
     default_release.kubectl("apply", "--server-side", *files)
-    default_release.control_plane.await_definitions()
-    default_release.dry_run(list(every.values()))
-    default_release.dry_run(default_release.manifests(*OTHERS["postgres"]))
+    default_release.control_plane.wait_for_crds()
+    default_release.dry_run(list(objects.values()))
+    default_release.dry_run(default_release.manifests(*OTHER_VALUE_SETS["postgres"]))
 
 
 def test_every_value_is_tested_with_non_default() -> None:
     def changed(path: tuple[str, ...], default: object) -> bool:
-        return bool(reduce(lambda group, key: group[key], path[:-1], EVERY).get(path[-1], default) != default)
+        return bool(reduce(lambda group, key: group[key], path[:-1], EVERY_VALUE).get(path[-1], default) != default)
 
-    left = {".".join(each.path) for each in walk(Values()) if not each.group and not changed(each.path, each.default)}
-    assert left <= {each.partition("=")[0] for values in OTHERS.values() for each in values}
+    untested = {
+        ".".join(each.path) for each in walk(Values()) if not each.group and not changed(each.path, each.default)
+    }
+    assert untested <= {each.partition("=")[0] for values in OTHER_VALUE_SETS.values() for each in values}
 
 
 def test_every_value_has_description() -> None:
     assert [each.path for each in walk(Values()) if not each.description] == []
 
 
-@components
-def test_component_values_apply_to_its_pods(every: Objects, component: str) -> None:
-    given, deployment = EVERY[component], every["Deployment", f"freehold-{component}"]
+@each_component
+def test_component_values_apply_to_its_pods(objects: Objects, component: str) -> None:
+    component_values, deployment = EVERY_VALUE[component], objects["Deployment", f"freehold-{component}"]
     template = deployment["spec"]["template"]
     pod, [container] = template["spec"], template["spec"]["containers"]
     for key in "nodeSelector", "tolerations", "affinity", "topologySpreadConstraints", "priorityClassName":
-        assert pod[key] == given[key]
+        assert pod[key] == component_values[key]
     maps = {
         "labels": deployment["metadata"]["labels"],
         "annotations": deployment["metadata"]["annotations"],
@@ -95,28 +97,31 @@ def test_component_values_apply_to_its_pods(every: Objects, component: str) -> N
         "podSecurityContext": pod["securityContext"],
         "securityContext": container["securityContext"],
         "resources": container["resources"],
-        "serviceAccount": every["ServiceAccount", pod["serviceAccountName"]]["metadata"],
-        "podDisruptionBudget": every["PodDisruptionBudget", f"freehold-{component}"]["spec"],
+        "serviceAccount": objects["ServiceAccount", pod["serviceAccountName"]]["metadata"],
+        "podDisruptionBudget": objects["PodDisruptionBudget", f"freehold-{component}"]["spec"],
     }
-    for key, found in maps.items():
-        assert given[key].items() <= found.items(), key
-    assert container["args"][-1:] == given["extraArgs"]
+    for key, actual in maps.items():
+        assert component_values[key].items() <= actual.items(), key
+    assert container["args"][-1:] == component_values["extraArgs"]
     assert container["env"][-2:] == [{"name": "ALL", "value": "all"}, {"name": "OWN", "value": "own"}]
-    assert (pod["volumes"][-1:], container["volumeMounts"][-1:]) == (given["extraVolumes"], given["extraVolumeMounts"])
+    assert (pod["volumes"][-1:], container["volumeMounts"][-1:]) == (
+        component_values["extraVolumes"],
+        component_values["extraVolumeMounts"],
+    )
     assert (pod["imagePullSecrets"], container["imagePullPolicy"]) == ([{"name": "pull"}], "Always")
 
 
 @pytest.mark.parametrize("component", ["account", "schema"])
-def test_rate_limit_and_workers_reach_snowflake_controllers(every: Objects, component: str) -> None:
-    budget = {"--controller-rate=1", "--controller-burst=2", "--account-rate=3", "--account-burst=10000"}
-    assert budget | {"--workers=7"} <= set(containers(list(every.values()))[component]["args"])
+def test_rate_limit_and_workers_reach_snowflake_controllers(objects: Objects, component: str) -> None:
+    rate_limit = {"--controller-rate=1", "--controller-burst=2", "--account-rate=3", "--account-burst=10000"}
+    assert rate_limit | {"--workers=7"} <= set(containers(list(objects.values()))[component]["args"])
 
 
-@components
-def test_autoscaler_controls_replicas(every: Objects, component: str) -> None:
-    spec = every["HorizontalPodAutoscaler", f"freehold-{component}"]["spec"]
+@each_component
+def test_autoscaler_controls_replicas(objects: Objects, component: str) -> None:
+    spec = objects["HorizontalPodAutoscaler", f"freehold-{component}"]["spec"]
     assert spec["scaleTargetRef"]["name"] == f"freehold-{component}"
-    assert "replicas" not in every["Deployment", f"freehold-{component}"]["spec"]
+    assert "replicas" not in objects["Deployment", f"freehold-{component}"]["spec"]
     assert (spec["minReplicas"], spec["maxReplicas"]) == (3, 9)
     [metric] = spec["metrics"]
     if component == "webhook":
@@ -131,21 +136,26 @@ def test_no_autoscaler_or_network_policy_by_default(release: Release) -> None:
 
 
 @pytest.mark.parametrize(
-    ("component", "reached"),
+    ("component", "egress_ports"),
     [("webhook", set()), ("account", {443, 80, 8443}), ("schema", {443, 80, 8443}), ("postgres", {5432})],
 )
-def test_network_policy_opens_only_required_ports(every: Objects, component: str, reached: set[int]) -> None:
-    policy, deployment = (every[kind, f"freehold-{component}"]["spec"] for kind in ("NetworkPolicy", "Deployment"))
+def test_network_policy_opens_only_required_ports(objects: Objects, component: str, egress_ports: set[int]) -> None:
+    policy, deployment = (objects[kind, f"freehold-{component}"]["spec"] for kind in ("NetworkPolicy", "Deployment"))
     assert policy["podSelector"] == deployment["selector"]
     [container] = deployment["template"]["spec"]["containers"]
     assert {port["port"]: rule.get("from") for rule in policy["ingress"] for port in rule["ports"]} == {
-        port["containerPort"]: EVERY["networkPolicy"].get(f"{port['name']}From") for port in container["ports"]
+        port["containerPort"]: EVERY_VALUE["networkPolicy"].get(f"{port['name']}From") for port in container["ports"]
     }
-    assert {port["port"] for rule in policy["egress"] for port in rule["ports"]} == {53, 4318, 16443, 3128} | reached
+    assert {port["port"] for rule in policy["egress"] for port in rule["ports"]} == {
+        53,
+        4318,
+        16443,
+        3128,
+    } | egress_ports
 
 
-def test_service_monitor_verifies_tls_and_sends_token(every: Objects) -> None:
-    [endpoint] = every["ServiceMonitor", "freehold"]["spec"]["endpoints"]
+def test_service_monitor_verifies_tls_and_sends_token(objects: Objects) -> None:
+    [endpoint] = objects["ServiceMonitor", "freehold"]["spec"]["endpoints"]
     assert (endpoint["scheme"], endpoint["interval"]) == ("https", "1m")
     assert endpoint["tlsConfig"] == {
         "serverName": "freehold-metrics.freehold.svc",
@@ -154,30 +164,30 @@ def test_service_monitor_verifies_tls_and_sends_token(every: Objects) -> None:
     assert endpoint["bearerTokenFile"].endswith("serviceaccount/token")
 
 
-def test_dashboards_config_map_is_discoverable_by_grafana(every: Objects) -> None:
-    found = every["ConfigMap", "freehold-dashboards"]
-    assert (found["metadata"]["namespace"], found["metadata"]["labels"]["grafana_dashboard"]) == ("default", "1")
-    assert {json.loads(each)["uid"] for each in found["data"].values()} == {"freehold-resources", "freehold-processes"}
+def test_dashboards_config_map_is_discoverable_by_grafana(objects: Objects) -> None:
+    actual = objects["ConfigMap", "freehold-dashboards"]
+    assert (actual["metadata"]["namespace"], actual["metadata"]["labels"]["grafana_dashboard"]) == ("default", "1")
+    assert {json.loads(each)["uid"] for each in actual["data"].values()} == {"freehold-resources", "freehold-processes"}
 
 
 def test_alerts_are_scoped_to_release_namespace_and_components(release: Release) -> None:
     other = Release(release.control_plane, "other", "platform")
-    [found] = of_kind(other.manifests("monitoring.prometheusRule.enabled=true"), "PrometheusRule")
-    rules = [rule for group in found["spec"]["groups"] for rule in group["rules"]]
+    [actual] = of_kind(other.manifests("monitoring.prometheusRule.enabled=true"), "PrometheusRule")
+    rules = [rule for group in actual["spec"]["groups"] for rule in group["rules"]]
     for rule in rules:
         assert rule["expr"].count('{namespace="platform"') == rule["expr"].count("freehold_") > 0
     assert {rule["labels"].get("container") for rule in rules} == {None, "webhook", "account", "schema"}
 
 
-def test_cert_manager_does_not_overwrite_provided_ca_bundle(every: Objects) -> None:
-    configuration = every["ValidatingWebhookConfiguration", "freehold"]
+def test_cert_manager_does_not_overwrite_provided_ca_bundle(objects: Objects) -> None:
+    configuration = objects["ValidatingWebhookConfiguration", "freehold"]
     assert "annotations" not in configuration["metadata"]
     assert configuration["webhooks"][0]["clientConfig"]["caBundle"]
 
 
 def test_disabled_components_render_nothing(release: Release) -> None:
-    manifests = release.manifests(*OTHERS["postgres"])
-    release.dry_run(built_in(manifests))
+    manifests = release.manifests(*OTHER_VALUE_SETS["postgres"])
+    release.dry_run(builtin_manifests(manifests))
     named = [part for each in manifests for part in (each["metadata"], *each.get("subjects", ()))]
     assert not {each["name"] for each in named} & {"freehold-webhook", "freehold-account", "freehold-schema"}
     assert not {each["kind"] for each in manifests} & {"ValidatingWebhookConfiguration", "PodDisruptionBudget"}
@@ -186,37 +196,45 @@ def test_disabled_components_render_nothing(release: Release) -> None:
 
 
 def test_release_works_without_disruption_budgets_and_cert_manager(release: Release) -> None:
-    manifests = release.manifests(*OTHERS["planning"])
+    manifests = release.manifests(*OTHER_VALUE_SETS["planning"])
     release.dry_run(manifests)
     assert not {each["kind"] for each in manifests} & {"Certificate", "PodDisruptionBudget"}
 
 
 def test_run_as_user_and_group_can_be_unset(release: Release) -> None:
     unset = (f"account.podSecurityContext.{each}=null" for each in ("runAsUser", "runAsGroup"))
-    found = {each["metadata"]["name"]: each for each in of_kind(release.manifests(*unset), "Deployment")}
-    pod = found["freehold-account"]["spec"]["template"]["spec"]
+    actual = {each["metadata"]["name"]: each for each in of_kind(release.manifests(*unset), "Deployment")}
+    pod = actual["freehold-account"]["spec"]["template"]["spec"]
     assert pod["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
 
 
 @pytest.mark.parametrize(
-    ("values", "told", "untold"),
+    ("values", "present", "absent"),
     [
-        (OTHERS["postgres"], ["No webhook runs", "kind: PostgresClusterClass"], ["ProviderConfig", "freehold-secrets"]),
-        (OTHERS["planning"], ["ReadOnly", "kind: ProviderConfig", ":freehold-schema"], ["Postgres", "No webhook"]),
+        (
+            OTHER_VALUE_SETS["postgres"],
+            ["No webhook runs", "kind: PostgresClusterClass"],
+            ["ProviderConfig", "freehold-secrets"],
+        ),
+        (
+            OTHER_VALUE_SETS["planning"],
+            ["ReadOnly", "kind: ProviderConfig", ":freehold-schema"],
+            ["Postgres", "No webhook"],
+        ),
         (("schema.enabled=false", "watchNamespaces={a}"), ["{name: default, namespace: a}"], [":freehold-schema"]),
     ],
 )
 def test_notes_describe_only_enabled_components(
-    release: Release, values: tuple[str, ...], told: list[str], untold: list[str]
+    release: Release, values: tuple[str, ...], present: list[str], absent: list[str]
 ) -> None:
     install = ("install", "freehold", str(CHART), "--dry-run=client", "--output=json")
-    answer = release.control_plane.helm(*install, "--set", ",".join((REGISTRY, WITHOUT_CRDS, *values)))
-    notes = json.loads(answer.stdout)["info"]["notes"]
-    assert [each for each in (*told, *untold) if each in notes] == told
+    result = release.control_plane.helm(*install, "--set", ",".join((REGISTRY, WITHOUT_CRDS, *values)))
+    notes = json.loads(result.stdout)["info"]["notes"]
+    assert [each for each in (*present, *absent) if each in notes] == present
 
 
 @pytest.mark.parametrize(
-    ("values", "complaint"),
+    ("values", "message"),
     [
         ("schema.autoscaling.cpu=1", "additional properties 'cpu' not allowed"),
         ("schema.resources.limit.cpu=1", "'limit'"),
@@ -233,7 +251,7 @@ def test_notes_describe_only_enabled_components(
         ("metrics.port=8080", "metrics.port=8080 is taken"),
     ],
 )
-def test_invalid_values_are_rejected(release: Release, values: str, complaint: str) -> None:
-    refused = release.render(WITHOUT_CRDS, values, check=False)
-    assert refused.returncode != 0
-    assert complaint in refused.stderr
+def test_invalid_values_are_rejected(release: Release, values: str, message: str) -> None:
+    result = release.render(WITHOUT_CRDS, values, check=False)
+    assert result.returncode != 0
+    assert message in result.stderr

@@ -13,24 +13,24 @@ from freehold.role_script import AbsenceProof, required_grants
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.snowflake.issuer import Issuer
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller, running
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import ControllerProcess, run_controllers
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers.tenant import Tenant
 
 PASSWORD = "correct horse battery staple"
 
-WORKLOADS = "workloads"
+WORKLOAD_NAMESPACE = "workloads"
 """Namespace whose ProviderConfigs may use the controllers' workload identity."""
-VAULT = "VAULT"
+FAILOVER_ACCOUNT = "VAULT"
 """Account whose databases can fail over to the test account."""
-SILENT = "SILENT"
+OUTAGE_ACCOUNT = "SILENT"
 """Account that tests may make unresponsive."""
-PLATFORM = Issuer("https://kubernetes.test")
+TOKEN_ISSUER = Issuer("https://kubernetes.test")
 """Issuer of the controllers' workload identity tokens."""
-WORKLOAD = {"issuer": PLATFORM.url, "subject": "system:serviceaccount:freehold:freehold-account"}
+WORKLOAD_IDENTITY = {"issuer": TOKEN_ISSUER.url, "subject": "system:serviceaccount:freehold:freehold-account"}
 
 SEED = {
-    "issuers": {PLATFORM.url: PLATFORM.keys},
+    "issuers": {TOKEN_ISSUER.url: TOKEN_ISSUER.keys},
     "accounts": [
         {
             "roles": {role: {"granted_to": ["SYSADMIN"]} for role in ("FREEHOLD", "SHORTSIGHTED")}
@@ -40,7 +40,7 @@ SEED = {
                 for name, role in (("BERT", "SHORTSIGHTED"), ("CARL", "FREEHOLD"), ("PAULA", "FREEHOLD"))
             }
             | {"ANNA": {"password": PASSWORD, "roles": ["FREEHOLD", "ACCOUNTADMIN"], "default_role": "FREEHOLD"}}
-            | {"WALTER": {"roles": ["FREEHOLD"], "default_role": "FREEHOLD", "workload_identity": WORKLOAD}},
+            | {"WALTER": {"roles": ["FREEHOLD"], "default_role": "FREEHOLD", "workload_identity": WORKLOAD_IDENTITY}},
             "statements": [
                 *(
                     each.statement.text
@@ -69,13 +69,13 @@ SEED = {
         },
         {
             "organization": "ACME",
-            "name": VAULT,
+            "name": FAILOVER_ACCOUNT,
             "locator": "FH00004",
             "edition": "BUSINESS_CRITICAL",
             "peers": ["FREEHOLD.DEVSTACK"],
         },
         {
-            "name": SILENT,
+            "name": OUTAGE_ACCOUNT,
             "locator": "FH00002",
             "users": {
                 name: {"password": PASSWORD, "roles": ["SYSADMIN"], "default_role": "SYSADMIN"}
@@ -102,22 +102,22 @@ def control_plane() -> Iterator[ControlPlane]:
 
 
 @pytest.fixture(scope="package")
-def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
-    started = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
+def emulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmulatorProcess]:
+    started = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
     yield started
     started.stop()
 
 
 @pytest.fixture(scope="package", autouse=True)
 def controllers(
-    control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[dict[str, Controller]]:
+    control_plane: ControlPlane, emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[dict[str, ControllerProcess]]:
     """Run the controllers and return them by domain."""
     folder = tmp_path_factory.mktemp("controllers")
-    hosts = f"{endpoint.host}:{endpoint.port},127.0.0.2"
+    hosts = f"{emulator.host}:{emulator.port},127.0.0.2"
     token = folder / "token"
-    token.write_text(PLATFORM.token(sub=WORKLOAD["subject"], aud="snowflakecomputing.com", exp=2**32))
-    workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOADS}")
+    token.write_text(TOKEN_ISSUER.token(sub=WORKLOAD_IDENTITY["subject"], aud="snowflakecomputing.com", exp=2**32))
+    workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOAD_NAMESPACE}")
     options = (
         f"--allowed-hosts={hosts}",
         "--resync-interval=2",
@@ -126,38 +126,38 @@ def controllers(
         "--allowed-privileged-roles=ACCOUNTADMIN",
         *workload,
     )
-    started = {domain: Controller(control_plane, domain, folder, *options) for domain in ("account", "schema")}
+    started = {domain: ControllerProcess(control_plane, domain, folder, *options) for domain in ("account", "schema")}
     with pytest.MonkeyPatch.context() as environment:
         # By default the driver only sends the token to Snowflake domains. Stays set, as tests restart controllers.
-        environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", endpoint.host)
-        with running(*started.values()):
+        environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", emulator.host)
+        with run_controllers(*started.values()):
             yield started
 
 
 @pytest.fixture
-def newcomer(control_plane: ControlPlane, endpoint: Endpoint) -> Iterator[Tenant]:
+def empty_tenant(control_plane: ControlPlane, emulator: EmulatorProcess) -> Iterator[Tenant]:
     """Create an empty namespace."""
-    team = Tenant(control_plane, endpoint, f"test-{secrets.token_hex(4)}").create_namespace()
+    team = Tenant(control_plane, emulator, f"test-{secrets.token_hex(4)}").create_namespace()
     yield team
     try:
         team.clear()
     finally:
-        endpoint.clear_faults()
+        emulator.clear_faults()
 
 
 @pytest.fixture
-def neighbour(newcomer: Tenant) -> Iterator[Tenant]:
+def other_tenant(empty_tenant: Tenant) -> Iterator[Tenant]:
     """Create a second empty namespace."""
-    team = replace(newcomer, namespace=f"{newcomer.namespace}-other").create_namespace()
+    team = replace(empty_tenant, namespace=f"{empty_tenant.namespace}-other").create_namespace()
     yield team
     team.clear()
 
 
 @pytest.fixture
-def tenant(newcomer: Tenant) -> Tenant:
+def tenant(empty_tenant: Tenant) -> Tenant:
     """Create a namespace with a ProviderConfig `default` whose role sees all objects."""
-    newcomer.provide("ANNA", PASSWORD, allowedRoles=["*"])
-    return newcomer
+    empty_tenant.setup_provider("ANNA", PASSWORD, allowedRoles=["*"])
+    return empty_tenant
 
 
 @pytest.fixture

@@ -13,24 +13,24 @@ from freehold.kinds.resources import RESOURCES
 from freehold.kube.transport import build_url
 from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
-from tests.harness.endpoint import Endpoint
+from freehold_devstack.processes import wait_until
+from tests.harness.endpoint import EmulatorProcess
 
 DEADLINE = 30.0
-AMPLE = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
+HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
 """A rate limit that is too high to delay any test."""
 API = "snowflake.freehold.dev/v1alpha1"
 RBAC = "rbac.authorization.k8s.io"
 
 _TYPES = {
-    word: (api_version, kind)
+    key: (api_version, kind)
     for api_version, kind in (
         *(("v1", each) for each in ("ConfigMap", "Namespace", "ResourceQuota", "Secret")),
         (f"{RBAC}/v1", "RoleBinding"),
         ("events.k8s.io/v1", "Event"),
         *((each.path.api_version, each.kind) for each in RESOURCES),
     )
-    for word in (kind, kind.lower())
+    for key in (kind, kind.lower())
 }
 """API version and kind, by kind name or its lowercase form."""
 
@@ -40,7 +40,7 @@ class Tenant:
     """A namespace whose resources are reconciled against the emulator."""
 
     control_plane: ControlPlane
-    endpoint: Endpoint
+    emulator: EmulatorProcess
     namespace: str
 
     def create_namespace(self) -> Self:
@@ -70,16 +70,16 @@ class Tenant:
                     if error.status != HTTPStatus.NOT_FOUND:
                         raise
 
-    def provide(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
+    def setup_provider(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
         """Apply a ProviderConfig, its Secret, and the RoleBinding that lets Freehold read the Secret."""
-        self.let_secrets_be_read()
-        self.secret(name, password)
-        self.provider(user, name, **spec)
+        self.allow_secret_reads()
+        self.apply_secret(name, password)
+        self.apply_provider(user, name, **spec)
 
-    def let_secrets_be_read(self) -> None:
+    def allow_secret_reads(self) -> None:
         self._bind("freehold-secrets", "account", "schema")
 
-    def let_exports_be_written(self) -> None:
+    def allow_export_writes(self) -> None:
         self._bind("freehold-exports", "schema")
 
     def _bind(self, role: str, *domains: str) -> None:
@@ -87,26 +87,26 @@ class Tenant:
         subjects = [
             {"kind": "ServiceAccount", "name": f"freehold-{domain}", "namespace": "freehold"} for domain in domains
         ]
-        bound = {"apiGroup": RBAC, "kind": "ClusterRole", "name": role}
-        self.apply("RoleBinding", role, api=f"{RBAC}/v1", roleRef=bound, subjects=subjects)
+        role_ref = {"apiGroup": RBAC, "kind": "ClusterRole", "name": role}
+        self.apply("RoleBinding", role, api=f"{RBAC}/v1", roleRef=role_ref, subjects=subjects)
 
-    def secret(self, name: str, password: str) -> None:
+    def apply_secret(self, name: str, password: str) -> None:
         self.apply("Secret", name, api="v1", data={"password": base64.b64encode(password.encode()).decode()})
 
-    def provider(self, user: str | None, name: str = "default", **spec: Any) -> None:
+    def apply_provider(self, user: str | None, name: str = "default", **spec: Any) -> None:
         """Apply a ProviderConfig that uses a password by default. A None value in `spec` removes the field."""
-        facts = {
+        defaults = {
             "account": "FREEHOLD-DEVSTACK",
-            "host": self.endpoint.host,
-            "port": self.endpoint.port,
-            "caBundle": self.endpoint.ca,
+            "host": self.emulator.host,
+            "port": self.emulator.port,
+            "caBundle": self.emulator.ca,
             "user": user,
             "authenticationType": "UsernamePassword",
             "credentials": {"secretRef": {"name": name, "key": "password"}},
-            "budget": AMPLE,
+            "budget": HIGH_RATE_LIMIT,
         }
-        given = {field: value for field, value in {**facts, **spec}.items() if value is not None}
-        self.apply("ProviderConfig", name, spec=given)
+        merged = {field: value for field, value in {**defaults, **spec}.items() if value is not None}
+        self.apply("ProviderConfig", name, spec=merged)
 
     def apply(
         self, kind: str, name: str, *, api: str = API, annotations: Mapping[str, str] | None = None, **parts: Any
@@ -121,18 +121,23 @@ class Tenant:
 
     def annotate(self, kind: str, name: str, **annotations: str) -> None:
         """Set Freehold annotations; the keyword `force_destroy` sets `freehold.dev/force-destroy`."""
-        ours = {f"freehold.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
-        self.patch(kind, name, metadata={"annotations": ours})
+        prefixed = {f"freehold.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
+        self.patch(kind, name, metadata={"annotations": prefixed})
 
     def delete(self, kind: str, *names: str) -> None:
         """Request deletion without waiting."""
         for name in names:
             self.control_plane.api.delete(self.path(kind, name))
 
-    def gone(self, kind: str, *names: str) -> None:
+    def wait_deleted(self, kind: str, *names: str) -> None:
         """Wait until the resources no longer exist."""
         for name in names:
-            until(lambda name=name: self.get(kind, name) is None, DEADLINE, f"{kind} {name} to be gone", self.describe)  # type: ignore[misc]
+            wait_until(
+                lambda name=name: self.get(kind, name) is None,  # type: ignore[misc]
+                DEADLINE,
+                f"{kind} {name} to be gone",
+                self.describe,
+            )
 
     def get(self, kind: str, name: str) -> dict[str, Any] | None:
         return self.control_plane.api.get(self.path(kind, name))
@@ -147,13 +152,13 @@ class Tenant:
 
     def conditions(self, kind: str, name: str) -> dict[str, dict[str, Any]]:
         """Return the conditions of the current generation by type."""
-        found = self.get(kind, name) or {}
-        generation = found.get("metadata", {}).get("generation")
-        told = found.get("status", {}).get("conditions", ())
-        return {each["type"]: each for each in told if each["observedGeneration"] == generation}
+        resource = self.get(kind, name) or {}
+        generation = resource.get("metadata", {}).get("generation")
+        conditions = resource.get("status", {}).get("conditions", ())
+        return {each["type"]: each for each in conditions if each["observedGeneration"] == generation}
 
-    def reaches(
-        self, kind: str, names: str | Iterable[str], reason: str, type_: str = "Ready", *, saying: str = ""
+    def wait_for_reason(
+        self, kind: str, names: str | Iterable[str], reason: str, type_: str = "Ready", *, containing: str = ""
     ) -> list[str]:
         """Wait until a condition of each resource has `reason`, and return the messages.
 
@@ -163,17 +168,19 @@ class Tenant:
         messages: dict[str, str] = {}
         for name in [names] if isinstance(names, str) else names:
 
-            def there(name: str = name) -> bool:
-                told = self.conditions(kind, name).get(type_, {})
-                messages[name] = told.get("message", "")
-                return told.get("reason") == reason and saying in messages[name]
+            def has_reason(name: str = name) -> bool:
+                condition = self.conditions(kind, name).get(type_, {})
+                messages[name] = condition.get("message", "")
+                return condition.get("reason") == reason and containing in messages[name]
 
-            until(there, DEADLINE, f"{kind} {name} to be {type_} {reason} {saying}".rstrip(), self.describe)
+            wait_until(
+                has_reason, DEADLINE, f"{kind} {name} to be {type_} {reason} {containing}".rstrip(), self.describe
+            )
         return list(messages.values())
 
-    def ready(self, kind: str, *names: str) -> None:
+    def wait_ready(self, kind: str, *names: str) -> None:
         """Wait until the resources are Ready."""
-        self.reaches(kind, names, "Available")
+        self.wait_for_reason(kind, names, "Available")
 
     def claims(self, name: str) -> list[dict[str, Any]]:
         """Return the specs of all claims on objects with this name, regardless of holder."""

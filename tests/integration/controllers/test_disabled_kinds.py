@@ -2,28 +2,30 @@
 
 from __future__ import annotations
 
-from freehold_devstack.processes import until
-from tests.harness.controllers import Controller
+from freehold_devstack.processes import wait_until
+from tests.harness.controllers import ControllerProcess
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
 def test_disabled_kind_is_not_watched_and_its_objects_block_database_drop(
-    tenant: Tenant, name: str, controllers: dict[str, Controller]
+    tenant: Tenant, name: str, controllers: dict[str, ControllerProcess]
 ) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    tenant.ready("schema", "s")
+    tenant.wait_ready("schema", "s")
     controllers["account"].stop()
-    narrowed = controllers["account"].again("--disabled-kinds=Schema", f"--watch-namespaces={tenant.namespace}")
+    narrowed = controllers["account"].new_replica("--disabled-kinds=Schema", f"--watch-namespaces={tenant.namespace}")
     try:
         narrowed.start()
         tenant.delete("database", "db")
-        until(lambda: "its kind is disabled" in str(tenant.get("database", "db")), DEADLINE, "a stop", tenant.describe)
+        wait_until(
+            lambda: "its kind is disabled" in str(tenant.get("database", "db")), DEADLINE, "a stop", tenant.describe
+        )
         tenant.delete("schema", "s")
-        until(lambda: tenant.get("database", "db") is None, DEADLINE, "the database to go", tenant.describe)
-        asked = narrowed.metrics()
-        assert 'resource="tables"' in asked
-        assert 'resource="schemas"' not in asked
+        wait_until(lambda: tenant.get("database", "db") is None, DEADLINE, "the database to go", tenant.describe)
+        metrics = narrowed.metrics()
+        assert 'resource="tables"' in metrics
+        assert 'resource="schemas"' not in metrics
     finally:
         narrowed.stop()
         controllers["account"].start()

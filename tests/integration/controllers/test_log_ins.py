@@ -19,73 +19,73 @@ from freehold.snowflake.errors import CredentialsRefused
 from freehold.snowflake.guard import LoginGuard
 from freehold.snowflake.settings import ConnectionSettings
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
-from tests.harness.endpoint import Endpoint
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
-REFUSED = "390100"
-LATER = "Later1 than that"
+LOGIN_FAILED_CODE = "390100"
+NEW_PASSWORD = "Later1 than that"
 """The rotated password. The account's password policy requires digits and uppercase letters."""
 
 
 @pytest.fixture
-def user(endpoint: Endpoint) -> Iterator[str]:
+def user(emulator: EmulatorProcess) -> Iterator[str]:
     """Create a dedicated user that the test may lock out."""
     name = f"U{secrets.token_hex(4)}".upper()
-    endpoint.sql(f"CREATE USER {name} PASSWORD = '{PASSWORD}' DEFAULT_ROLE = FREEHOLD")
-    endpoint.sql(f"GRANT ROLE FREEHOLD TO USER {name}")
+    emulator.sql(f"CREATE USER {name} PASSWORD = '{PASSWORD}' DEFAULT_ROLE = FREEHOLD")
+    emulator.sql(f"GRANT ROLE FREEHOLD TO USER {name}")
     yield name
-    endpoint.clear_faults()
-    endpoint.sql(f"DROP USER {name}")
+    emulator.clear_faults()
+    emulator.sql(f"DROP USER {name}")
 
 
-def refused(endpoint: Endpoint, user: str) -> int:
-    return endpoint.logins(user).count(REFUSED)
+def failed_logins(emulator: EmulatorProcess, user: str) -> int:
+    return emulator.logins(user).count(LOGIN_FAILED_CODE)
 
 
 def test_rejected_password_is_not_retried_by_any_controller_until_changed(
-    newcomer: Tenant, user: str, name: str
+    empty_tenant: Tenant, user: str, name: str
 ) -> None:
-    newcomer.provide(user, PASSWORD)
-    newcomer.apply("Database", "db", spec={"name": name})
-    newcomer.apply("Schema", "schema", spec={"name": "S", "databaseRef": {"name": "db"}})
-    newcomer.ready("database", "db")
-    newcomer.ready("schema", "schema")
-    endpoint = newcomer.endpoint
-    assert set(endpoint.logins(user)) == {"ok"}
+    empty_tenant.setup_provider(user, PASSWORD)
+    empty_tenant.apply("Database", "db", spec={"name": name})
+    empty_tenant.apply("Schema", "schema", spec={"name": "S", "databaseRef": {"name": "db"}})
+    empty_tenant.wait_ready("database", "db")
+    empty_tenant.wait_ready("schema", "schema")
+    emulator = empty_tenant.emulator
+    assert set(emulator.logins(user)) == {"ok"}
 
-    endpoint.sql(f"ALTER USER {user} SET PASSWORD = '{LATER}'")
+    emulator.sql(f"ALTER USER {user} SET PASSWORD = '{NEW_PASSWORD}'")
     # Only the schema controller loses its session.
-    endpoint.fault("SCHEMAS", "lose-session", user=user, times=None)
-    (message,) = newcomer.reaches("providerconfig", "default", "CredentialsError")
-    newcomer.reaches("database", "db", "DependencyNotReady", "Synced")
-    newcomer.reaches("schema", "schema", "DependencyNotReady", "Synced")
-    assert f"Secret {newcomer.namespace}/default" in message
+    emulator.fault("SCHEMAS", "lose-session", user=user, times=None)
+    (message,) = empty_tenant.wait_for_reason("providerconfig", "default", "CredentialsError")
+    empty_tenant.wait_for_reason("database", "db", "DependencyNotReady", "Synced")
+    empty_tenant.wait_for_reason("schema", "schema", "DependencyNotReady", "Synced")
+    assert f"Secret {empty_tenant.namespace}/default" in message
     assert "Nobody tries it again before the Secret or the ProviderConfig changes" in message
-    assert refused(endpoint, user) == 1
+    assert failed_logins(emulator, user) == 1
 
-    newcomer.secret("default", "wrong")
-    until(lambda: refused(endpoint, user) == 2, DEADLINE, "the new password to be tried")
-    newcomer.reaches("providerconfig", "default", "CredentialsError")
-    look(newcomer)
-    assert refused(endpoint, user) == 2
+    empty_tenant.apply_secret("default", "wrong")
+    wait_until(lambda: failed_logins(emulator, user) == 2, DEADLINE, "the new password to be tried")
+    empty_tenant.wait_for_reason("providerconfig", "default", "CredentialsError")
+    reconcile_all(empty_tenant)
+    assert failed_logins(emulator, user) == 2
 
-    endpoint.clear_faults()
-    newcomer.secret("default", LATER)
-    newcomer.ready("providerconfig", "default")
-    newcomer.ready("database", "db")
-    newcomer.ready("schema", "schema")
-    assert refused(endpoint, user) == 2
+    emulator.clear_faults()
+    empty_tenant.apply_secret("default", NEW_PASSWORD)
+    empty_tenant.wait_ready("providerconfig", "default")
+    empty_tenant.wait_ready("database", "db")
+    empty_tenant.wait_ready("schema", "schema")
+    assert failed_logins(emulator, user) == 2
 
 
-def look(tenant: Tenant) -> None:
+def reconcile_all(tenant: Tenant) -> None:
     """Request a reconcile of all resources, and wait until a newer resource has been reconciled."""
     for kind, name in (("ProviderConfig", "default"), ("Database", "db"), ("Schema", "schema")):
         tenant.annotate(kind, name, reconcile_now="again")
     tenant.apply("Warehouse", "later", spec={"name": "LATER"})
-    tenant.reaches("warehouse", "later", "DependencyNotReady")
+    tenant.wait_for_reason("warehouse", "later", "DependencyNotReady")
     tenant.delete("warehouse", "later")
 
 
@@ -97,35 +97,35 @@ async def processes(control_plane: ControlPlane) -> AsyncIterator[list[Snowflake
         for number in range(5):
             config = control_plane.kubeconfig_for(NAMESPACE, "freehold-schema")
             kube = await stack.enter_async_context(KubeClient.from_kubeconfig(config))
-            turns = LeaseLock(kube, NAMESPACE, f"process-{number}", timedelta(seconds=6))
-            clients.append(await stack.enter_async_context(SnowflakeClient("test", login_guard=LoginGuard(turns))))
+            locks = LeaseLock(kube, NAMESPACE, f"process-{number}", timedelta(seconds=6))
+            clients.append(await stack.enter_async_context(SnowflakeClient("test", login_guard=LoginGuard(locks))))
         yield clients
 
 
 async def test_five_processes_try_wrong_password_once_per_revision(
-    processes: list[SnowflakeClient], endpoint: Endpoint, user: str
+    processes: list[SnowflakeClient], emulator: EmulatorProcess, user: str
 ) -> None:
     wrong = ConnectionSettings(
         provider="team/default",
         account="FREEHOLD-DEVSTACK",
-        host=endpoint.host,
-        port=endpoint.port,
+        host=emulator.host,
+        port=emulator.port,
         user=user,
         role=None,
         warehouse=None,
         credential=Password("Secret team/default, key password", "wrong"),
-        ca_bundle=endpoint.ca,
+        ca_bundle=emulator.ca,
         revision="1",
     )
     for attempts, settings in enumerate((wrong, replace(wrong, revision="2")), start=1):
         for _ in range(2):
-            asked = (each.verify(settings.with_role(role)) for each in processes for role in (None, "FREEHOLD"))
-            answers = await asyncio.gather(*asked, return_exceptions=True)
-            assert {type(each) for each in answers} == {CredentialsRefused}
-            assert {str(each).count("Secret team/default") for each in answers} == {1}
-        assert endpoint.logins(user) == [REFUSED] * attempts
+            verifications = (each.verify(settings.with_role(role)) for each in processes for role in (None, "FREEHOLD"))
+            results = await asyncio.gather(*verifications, return_exceptions=True)
+            assert {type(each) for each in results} == {CredentialsRefused}
+            assert {str(each).count("Secret team/default") for each in results} == {1}
+        assert emulator.logins(user) == [LOGIN_FAILED_CODE] * attempts
 
     good = replace(wrong, credential=Password("Secret", PASSWORD), revision="3")
-    facts = await asyncio.gather(*(each.verify(good) for each in processes))
-    assert {each.user for each in facts} == {user}
-    assert endpoint.logins(user) == [REFUSED] * 2 + ["ok"] * 5
+    sessions = await asyncio.gather(*(each.verify(good) for each in processes))
+    assert {each.user for each in sessions} == {user}
+    assert emulator.logins(user) == [LOGIN_FAILED_CODE] * 2 + ["ok"] * 5

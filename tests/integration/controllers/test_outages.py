@@ -6,62 +6,64 @@ from itertools import count
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from freehold_devstack.processes import until
-from tests.harness.controllers import Controller
-from tests.integration.controllers.conftest import PASSWORD, SILENT
+from freehold_devstack.processes import wait_until
+from tests.harness.controllers import ControllerProcess
+from tests.integration.controllers.conftest import OUTAGE_ACCOUNT, PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 SECRET = {"name": "default", "key": "password"}
-WATCH = {"managementPolicies": {"observeOnly": True}}
+OBSERVE_ONLY = {"managementPolicies": {"observeOnly": True}}
 
 
-def waiting(controller: Controller) -> float:
+def queue_depth(controller: ControllerProcess) -> float:
     """Return the number of keys waiting for a worker."""
     families = text_string_to_metric_families(controller.metrics())
     return sum(sample.value for each in families if each.name == "freehold_queue_ready" for sample in each.samples)
 
 
 def test_nineteen_hanging_providers_do_not_block_others(
-    tenant: Tenant, controllers: dict[str, Controller], name: str
+    tenant: Tenant, controllers: dict[str, ControllerProcess], name: str
 ) -> None:
     hanging = [f"silent{number}" for number in range(19)]
     for each in hanging:
-        tenant.provider("SAM", each, account=f"FREEHOLD-{SILENT}", credentials={"secretRef": SECRET})
-    tenant.ready("providerconfig", *hanging)
-    tenant.endpoint.control.freeze(SILENT)
+        tenant.apply_provider("SAM", each, account=f"FREEHOLD-{OUTAGE_ACCOUNT}", credentials={"secretRef": SECRET})
+    tenant.wait_ready("providerconfig", *hanging)
+    tenant.emulator.control.freeze(OUTAGE_ACCOUNT)
     for each in hanging:
         for number in range(10):
-            spec = {"name": f"{name}{number}", "providerRef": {"name": each}, **WATCH}
+            spec = {"name": f"{name}{number}", "providerRef": {"name": each}, **OBSERVE_ONLY}
             tenant.apply("Warehouse", f"{each}-{number}", spec=spec)
-    until(lambda: waiting(controllers["account"]) > 0, DEADLINE, "what hangs to have all the workers that it may")
+    wait_until(
+        lambda: queue_depth(controllers["account"]) > 0, DEADLINE, "what hangs to have all the workers that it may"
+    )
     for number in range(5):
         tenant.apply("Warehouse", f"well{number}", spec={"name": f"{name}{number}"})
-        tenant.ready("warehouse", f"well{number}")
+        tenant.wait_ready("warehouse", f"well{number}")
 
 
-def test_unreachable_account_opens_circuit_until_provider_changes(newcomer: Tenant) -> None:
-    newcomer.endpoint.fault("^LOGIN SUE$", "http", times=None)
-    silent = f"FREEHOLD-{SILENT}"
-    newcomer.provide("SUE", PASSWORD, account=silent)
-    newcomer.reaches("providerconfig", "default", "PingFailed")
+def test_unreachable_account_opens_circuit_until_provider_changes(empty_tenant: Tenant) -> None:
+    empty_tenant.emulator.fault("^LOGIN SUE$", "http", times=None)
+    account = f"FREEHOLD-{OUTAGE_ACCOUNT}"
+    empty_tenant.setup_provider("SUE", PASSWORD, account=account)
+    empty_tenant.wait_for_reason("providerconfig", "default", "PingFailed")
 
     tries = count()
 
     def is_open() -> bool:
         """Request a reconcile, which bypasses the backoff, and return whether the circuit is open."""
-        newcomer.annotate("providerconfig", "default", reconcile_now=str(next(tries)))
-        return "CircuitOpen" in newcomer.conditions("providerconfig", "default")
+        empty_tenant.annotate("providerconfig", "default", reconcile_now=str(next(tries)))
+        return "CircuitOpen" in empty_tenant.conditions("providerconfig", "default")
 
-    until(is_open, DEADLINE, "the circuit to be open", newcomer.describe)
-    told = newcomer.conditions("providerconfig", "default")
-    assert "the latest attempts failed: no log-in to" in told["CircuitOpen"]["message"]
-    assert told["Ready"]["reason"] == "PingFailed"
+    wait_until(is_open, DEADLINE, "the circuit to be open", empty_tenant.describe)
+    conditions = empty_tenant.conditions("providerconfig", "default")
+    assert "the latest attempts failed: no log-in to" in conditions["CircuitOpen"]["message"]
+    assert conditions["Ready"]["reason"] == "PingFailed"
 
-    newcomer.endpoint.clear_faults()
-    before = newcomer.endpoint.logins("SUE")
+    empty_tenant.emulator.clear_faults()
+    before = empty_tenant.emulator.logins("SUE")
     assert is_open()
     assert is_open()
-    assert newcomer.endpoint.logins("SUE") == before
-    newcomer.provider("SUE", account=silent, loginTimeoutSeconds=30)
-    newcomer.ready("providerconfig", "default")
-    assert "CircuitOpen" not in newcomer.conditions("providerconfig", "default")
+    assert empty_tenant.emulator.logins("SUE") == before
+    empty_tenant.apply_provider("SUE", account=account, loginTimeoutSeconds=30)
+    empty_tenant.wait_ready("providerconfig", "default")
+    assert "CircuitOpen" not in empty_tenant.conditions("providerconfig", "default")

@@ -19,7 +19,7 @@ READS = ("SHOW ", "DESCRIBE ", "DESC ", "SELECT ", "USE ")
 def plan(tenant: Tenant, folder: Path, *manifests: dict[str, Any], **environment: str) -> tuple[list[Any], int]:
     file = folder / "manifests.json"
     file.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": manifests}))
-    host = f"--allowed-hosts={tenant.endpoint.host}:{tenant.endpoint.port}"
+    host = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
     result = subprocess.run(
         [FREEHOLD, "plan", "-f", file, "--output=json", host],
         env={**os.environ, "KUBECONFIG": str(tenant.control_plane.kubeconfig), **environment},
@@ -42,35 +42,35 @@ def manifest(tenant: Tenant, kind: str, resource: str, **spec: Any) -> dict[str,
 
 def test_plan_matches_later_statements_and_writes_nothing(tenant: Tenant, name: str, tmp_path: Path) -> None:
     tenant.apply("Warehouse", "w", spec={"name": f"{name}_W", "comment": "old", "autoSuspend": 120})
-    tenant.ready("warehouse", "w")
-    wanted = [
+    tenant.wait_ready("warehouse", "w")
+    manifests = [
         manifest(tenant, "Schema", "s", databaseRef={"name": "d"}, name="S"),
         manifest(tenant, "Database", "d", name=f"{name}_D"),
         manifest(tenant, "Warehouse", "w", name=f"{name}_W", comment="new"),
     ]
-    before, since = tenant.get("warehouse", "w"), tenant.endpoint.sequence
-    entries, code = plan(tenant, tmp_path, *wanted, SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD)
+    before, since = tenant.get("warehouse", "w"), tenant.emulator.sequence
+    entries, code = plan(tenant, tmp_path, *manifests, SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD)
     assert code == 2
-    found = {each["kind"]: each for each in entries}
+    by_kind = {each["kind"]: each for each in entries}
     assert [each["kind"] for each in entries if each["kind"] != "Warehouse"] == ["Database", "Schema"]
     assert {each["action"] for each in entries} == {"create", "alter"}
-    assert {(each["name"], each["action"]) for each in found["Warehouse"]["fields"]} == {
+    assert {(each["name"], each["action"]) for each in by_kind["Warehouse"]["fields"]} == {
         ("comment", "set"),
         ("autoSuspend", "reset"),
     }
-    journal = tenant.endpoint.since(since)
+    journal = tenant.emulator.since(since)
     by_paula = [each.text for each in journal if each.user == "PAULA" and each.kind == "statement"]
     assert by_paula
     assert not [text for text in by_paula if not text.upper().startswith(READS)]
     assert tenant.get("warehouse", "w") == before
     assert tenant.get("database", "d") is None
     assert not tenant.claims(f"{name}_D")
-    since = tenant.endpoint.sequence
-    for each in wanted:
+    since = tenant.emulator.sequence
+    for each in manifests:
         tenant.apply(each["kind"], each["metadata"]["name"], spec=each["spec"])
-    tenant.ready("database", "d")
-    tenant.ready("schema", "s")
-    tenant.ready("warehouse", "w")
-    sent = {each.text for each in tenant.endpoint.since(since)}
+    tenant.wait_ready("database", "d")
+    tenant.wait_ready("schema", "s")
+    tenant.wait_ready("warehouse", "w")
+    sent = {each.text for each in tenant.emulator.since(since)}
     assert {statement for each in entries for statement in each["statements"]} <= sent
-    assert plan(tenant, tmp_path, *wanted)[1] == 0
+    assert plan(tenant, tmp_path, *manifests)[1] == 0

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.integration.controllers.conftest import VAULT
+from tests.integration.controllers.conftest import FAILOVER_ACCOUNT
 from tests.integration.controllers.tenant import Tenant
 
 
@@ -12,15 +12,15 @@ def test_promoted_replica_is_not_dropped_until_demoted(tenant: Tenant, name: str
         f"ALTER DATABASE {name} ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK IGNORE EDITION CHECK",
         f"ALTER DATABASE {name} ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK",
     ):
-        tenant.endpoint.sql(statement, account=VAULT)
-    tenant.apply("SecondaryDatabase", "replica", spec={"name": name, "asReplicaOf": f"ACME.{VAULT}.{name}"})
-    tenant.ready("secondarydatabase", "replica")
-    tenant.endpoint.sql(f"ALTER DATABASE {name} PRIMARY")
+        tenant.emulator.sql(statement, account=FAILOVER_ACCOUNT)
+    tenant.apply("SecondaryDatabase", "replica", spec={"name": name, "asReplicaOf": f"ACME.{FAILOVER_ACCOUNT}.{name}"})
+    tenant.wait_ready("secondarydatabase", "replica")
+    tenant.emulator.sql(f"ALTER DATABASE {name} PRIMARY")
     tenant.delete("secondarydatabase", "replica")
-    (why,) = tenant.reaches("secondarydatabase", "replica", "DeleteBlocked", "DeleteBlocked")
-    assert "was promoted and is a primary database now" in why
+    (message,) = tenant.wait_for_reason("secondarydatabase", "replica", "DeleteBlocked", "DeleteBlocked")
+    assert "was promoted and is a primary database now" in message
     assert "intent" not in tenant.claims(name)[0]
-    assert tenant.endpoint.exists("DATABASE", name)
-    tenant.endpoint.sql(f"ALTER DATABASE {name} PRIMARY", account=VAULT)
-    tenant.gone("secondarydatabase", "replica")
-    assert not tenant.endpoint.exists("DATABASE", name)
+    assert tenant.emulator.exists("DATABASE", name)
+    tenant.emulator.sql(f"ALTER DATABASE {name} PRIMARY", account=FAILOVER_ACCOUNT)
+    tenant.wait_deleted("secondarydatabase", "replica")
+    assert not tenant.emulator.exists("DATABASE", name)

@@ -22,74 +22,74 @@ def _sample(kind: str) -> dict[str, Any]:
 
 
 def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
-    tenant.let_exports_be_written()
-    tenant.ready("providerconfig", "default")
+    tenant.allow_export_writes()
+    tenant.wait_ready("providerconfig", "default")
     samples = {kind: _sample(kind) for kind in KINDS}
-    since = tenant.endpoint.sequence
+    since = tenant.emulator.sequence
     for kind, sample in samples.items():
         tenant.apply(kind, sample["metadata"]["name"], spec=sample["spec"])
     for kind, sample in samples.items():
-        tenant.ready(kind, sample["metadata"]["name"])
-    _utilities_do_their_work(tenant)
+        tenant.wait_ready(kind, sample["metadata"]["name"])
+    _check_custom_kinds(tenant)
     objects = {
         kind: (tenant.get(kind, sample["metadata"]["name"]) or {})["status"]["fullyQualifiedName"]
         for kind, sample in samples.items()
     }
     # Delete bindings first. Dropping an object would remove its bindings without a separate statement.
-    for slots in (True, False):
-        going = {kind: sample for kind, sample in samples.items() if bool(KINDS[kind].slots) is slots}
-        for kind, sample in going.items():
+    for has_bindings in (True, False):
+        to_delete = {kind: sample for kind, sample in samples.items() if bool(KINDS[kind].slots) is has_bindings}
+        for kind, sample in to_delete.items():
             tenant.delete(kind, sample["metadata"]["name"])
-        for kind, sample in going.items():
-            tenant.gone(kind, sample["metadata"]["name"])
+        for kind, sample in to_delete.items():
+            tenant.wait_deleted(kind, sample["metadata"]["name"])
     verbs = "^(ALTER|CREATE|DROP|GRANT|REVOKE)"
-    sent = [each.text for each in tenant.endpoint.statements(verbs, since=since, outcome="ok")]
+    sent = [each.text for each in tenant.emulator.statements(verbs, since=since, outcome="ok")]
     for kind, name in objects.items():
-        for begin, end in _lives(kind, name):
+        for begin, end in _statement_prefixes(kind, name):
             expected = [True, False] if end else [True]
             assert [text.startswith(begin) for text in sent if text.startswith((begin, end or begin))] == expected, (
                 begin
             )
 
 
-def _utilities_do_their_work(tenant: Tenant) -> None:
+def _check_custom_kinds(tenant: Tenant) -> None:
     """Apply and delete the custom kinds' samples, which depend on the other samples."""
     samples = {kind: _sample(kind) for kind, each in CUSTOM_KINDS.items() if each.domain is not Domain.POSTGRES}
-    since = tenant.endpoint.sequence
+    since = tenant.emulator.sequence
     for kind, sample in samples.items():
         tenant.apply(kind, sample["metadata"]["name"], api=sample["apiVersion"], spec=sample["spec"])
     for kind, sample in samples.items():
-        tenant.ready(kind, sample["metadata"]["name"])
+        tenant.wait_ready(kind, sample["metadata"]["name"])
     assert (tenant.get("ConfigMap", "loader-settings") or {})["data"] == {"warehouse-size": "Small"}
     for kind, sample in samples.items():
         tenant.delete(kind, sample["metadata"]["name"])
     for kind, sample in samples.items():
-        tenant.gone(kind, sample["metadata"]["name"])
-    sent = [each.text for each in tenant.endpoint.statements("ORDERS_AS_DELIVERED", since=since, outcome="ok")]
+        tenant.wait_deleted(kind, sample["metadata"]["name"])
+    sent = [each.text for each in tenant.emulator.statements("ORDERS_AS_DELIVERED", since=since, outcome="ok")]
     assert [text for text in sent if not text.startswith("SHOW")] == [
         samples["SQLStatement"]["spec"][each] for each in ("execute", "revert")
     ]
     assert tenant.get("ConfigMap", "loader-settings") is None
 
 
-def _lives(kind: str, name: str) -> list[tuple[str, str | None]]:
+def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
     """Return the prefixes of a sample's create and delete statements. None means that deletion sends nothing."""
     declared = KINDS[kind]
     if declared.filling is None:
         # CREATE has a space between a function's name and its arguments.
         bare = f"{name.partition('(')[0]} (" if declared.arguments else name
         return [(f"CREATE {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
-    lives: list[tuple[str, str | None]] = []
+    prefixes: list[tuple[str, str | None]] = []
     for fqn in name.split(", "):
-        slot = Identity.parse("A", declared.object_class, fqn).name
-        assert isinstance(slot, Binding)
-        end = declared.filling.empty(slot, False)
-        lives.append((_beginning(end.text), end.text) if end else (f"GRANT {fqn} ", None))
-    return lives
+        binding = Identity.parse("A", declared.object_class, fqn).name
+        assert isinstance(binding, Binding)
+        end = declared.filling.empty(binding, False)
+        prefixes.append((_bind_prefix(end.text), end.text) if end else (f"GRANT {fqn} ", None))
+    return prefixes
 
 
-def _beginning(end: str) -> str:
+def _bind_prefix(unbind: str) -> str:
     """Return the prefix of the bind statement that corresponds to an unbind statement."""
-    if end.startswith("REVOKE "):
-        return end.replace("REVOKE ", "GRANT ", 1).replace(" FROM ", " TO ")
-    return end.replace(" UNSET ", " SET ").replace(" DROP ", " ADD ").removesuffix(" RESTRICT")
+    if unbind.startswith("REVOKE "):
+        return unbind.replace("REVOKE ", "GRANT ", 1).replace(" FROM ", " TO ")
+    return unbind.replace(" UNSET ", " SET ").replace(" DROP ", " ADD ").removesuffix(" RESTRICT")

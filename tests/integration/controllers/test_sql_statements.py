@@ -6,8 +6,8 @@ from tests.integration.controllers.tenant import Tenant
 
 
 def sent(tenant: Tenant, name: str) -> list[str]:
-    found = tenant.endpoint.statements(f"^(GRANT|REVOKE|CREATE|DROP|USE).*{name}", outcome="ok")
-    return [each.text for each in found]
+    entries = tenant.emulator.statements(f"^(GRANT|REVOKE|CREATE|DROP|USE).*{name}", outcome="ok")
+    return [each.text for each in entries]
 
 
 def test_statements_run_once_and_are_reverted(tenant: Tenant, name: str) -> None:
@@ -18,15 +18,15 @@ def test_statements_run_once_and_are_reverted(tenant: Tenant, name: str) -> None
         "observeExpect": [{"column": "name", "value": f"{name}_b"}],
     }
     tenant.apply("SQLStatement", "x", spec=spec)
-    tenant.ready("SQLStatement", "x")
+    tenant.wait_ready("SQLStatement", "x")
     status = (tenant.get("SQLStatement", "x") or {})["status"]
     assert status["statementsRun"] == "2 of 2"
     assert status["observeResult"] == {"rowCount": 1, "matched": True}
     # A spec change triggers another full reconcile.
     tenant.apply("SQLStatement", "x", spec={**spec, "idempotent": True})
-    tenant.ready("SQLStatement", "x")
+    tenant.wait_ready("SQLStatement", "x")
     tenant.delete("SQLStatement", "x")
-    tenant.gone("SQLStatement", "x")
+    tenant.wait_deleted("SQLStatement", "x")
     verbs = [(text.split()[0], text.split()[2]) for text in sent(tenant, name)]
     assert verbs == [("CREATE", f"{name}_A"), ("CREATE", f"{name}_B"), ("DROP", f"{name}_B"), ("DROP", f"{name}_A")]
     assert tenant.claims(name) == []
@@ -34,11 +34,11 @@ def test_statements_run_once_and_are_reverted(tenant: Tenant, name: str) -> None
 
 def test_unqualified_names_resolve_in_context(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
-    tenant.ready("Database", "db")
+    tenant.wait_ready("Database", "db")
     context = {"database": name, "schema": "PUBLIC"}
     spec = {"execute": f"CREATE SEQUENCE {name}_S", "revert": f"DROP SEQUENCE {name}_S", "context": context}
     tenant.apply("SQLStatement", "x", spec=spec)
-    tenant.ready("SQLStatement", "x")
+    tenant.wait_ready("SQLStatement", "x")
     assert f'USE SCHEMA "{name}"."PUBLIC"' in sent(tenant, name)
     tenant.delete("SQLStatement", "x")
-    tenant.gone("SQLStatement", "x")
+    tenant.wait_deleted("SQLStatement", "x")

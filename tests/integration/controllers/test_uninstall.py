@@ -9,37 +9,37 @@ from tests.integration.controllers.tenant import Tenant
 def remove_and_restore_schemas(tenant: Tenant) -> None:
     tenant.kubectl("delete", "crd", "schemas.snowflake.freehold.dev", "--timeout=30s")
     tenant.kubectl("apply", "--server-side", "-f", str(CRDS / "snowflake.freehold.dev_schemas.yaml"))
-    tenant.control_plane.await_definitions()
+    tenant.control_plane.wait_for_crds()
 
 
 def test_crd_deletion_drops_nothing(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    tenant.ready("schema", "s")
-    before = tenant.endpoint.sequence
+    tenant.wait_ready("schema", "s")
+    before = tenant.emulator.sequence
     remove_and_restore_schemas(tenant)
-    assert not tenant.endpoint.statements(f'DROP .*"{name}"', since=before)
+    assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
     # The claim still exists, so the recreated resource owns the object.
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    tenant.ready("schema", "s")
-    assert not tenant.endpoint.statements(f'CREATE .*"{name}"', since=before)
+    tenant.wait_ready("schema", "s")
+    assert not tenant.emulator.statements(f'CREATE .*"{name}"', since=before)
 
 
 def test_blocked_deletion_does_not_block_crd_deletion(tenant: Tenant, name: str) -> None:
-    tenant.endpoint.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
+    tenant.emulator.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
     tenant.apply("Schema", "s", spec={"name": "S", "databaseName": name})
-    tenant.ready("schema", "s")
-    tenant.provider("ANNA", credentials={"secretRef": {"name": "default", "key": "missing"}})
+    tenant.wait_ready("schema", "s")
+    tenant.apply_provider("ANNA", credentials={"secretRef": {"name": "default", "key": "missing"}})
     tenant.kubectl("wait", "providerconfig/default", "--for=condition=Ready=false")
     tenant.delete("schema", "s")
     tenant.kubectl("wait", "schema/s", "--for=condition=DeleteBlocked")
     remove_and_restore_schemas(tenant)
-    assert not tenant.endpoint.statements(f'DROP .*"{name}"')
+    assert not tenant.emulator.statements(f'DROP .*"{name}"')
 
 
 def test_deleting_snowflake_category_drops_all_objects(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    tenant.ready("schema", "s")
+    tenant.wait_ready("schema", "s")
     tenant.kubectl("delete", "snowflake", "--all", "--timeout=60s")
-    assert not tenant.endpoint.exists("DATABASE", name)
+    assert not tenant.emulator.exists("DATABASE", name)

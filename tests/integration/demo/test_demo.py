@@ -17,25 +17,29 @@ import yaml
 
 from freehold_devstack import cache, conda
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.demo.account import Account, ready_file
+from freehold_devstack.demo.account import DemoAccount, ready_file
 from freehold_devstack.demo.base import REPOSITORY
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import Stage
-from freehold_devstack.demo.story import ENDING
+from freehold_devstack.demo.stage import SnowflakeDemo
+from freehold_devstack.demo.story import CLEANUP_STEPS
 from freehold_devstack.demo.telling import NAME
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from freehold_devstack.snowflake.control_client import ControlClient
-from tests.harness.pages import DOCS, fenced
+from tests.harness.pages import DOCS, fenced_blocks
 
 DEADLINE = 600
 
-HOSTILE = {"KUBECONFIG": "/absent", "HELM_KUBEAPISERVER": "https://127.0.0.1:1", "HTTPS_PROXY": "http://127.0.0.1:1"}
+CONFLICTING_ENV = {
+    "KUBECONFIG": "/absent",
+    "HELM_KUBEAPISERVER": "https://127.0.0.1:1",
+    "HTTPS_PROXY": "http://127.0.0.1:1",
+}
 """Environment of a user with a different cluster and a proxy. The demo must ignore it."""
 
 
 def run(command: str, variables: Mapping[str, str], script: str = "") -> subprocess.CompletedProcess[str]:
     """Run a command in the repository, without the test environment's programs on PATH."""
-    environment = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **HOSTILE, **variables}
+    environment = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **CONFLICTING_ENV, **variables}
     return subprocess.run(
         ("/bin/sh", "-c", command),
         cwd=REPOSITORY,
@@ -57,10 +61,10 @@ def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
 
 
 @dataclass(frozen=True)
-class Demo:
+class RunningDemo:
     """A running demo and its last output line, which is the command that opens its shell."""
 
-    stage: Stage[ControlPlane]
+    stage: SnowflakeDemo[ControlPlane]
     last_line: str
 
     def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
@@ -69,9 +73,9 @@ class Demo:
 
     def shell(self, script: str) -> str:
         """Return the output of a script that must succeed."""
-        done = self.attempt(script)
-        assert done.returncode == 0, f"{script}\n{done.stdout}"
-        return done.stdout
+        result = self.attempt(script)
+        assert result.returncode == 0, f"{script}\n{result.stdout}"
+        return result.stdout
 
     def processes(self) -> list[psutil.Process]:
         supervisor = psutil.Process(self.stage.cluster.record.supervisor.pid)
@@ -79,7 +83,7 @@ class Demo:
 
 
 @pytest.fixture(scope="module")
-def own_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+def isolated_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """Use a separate cache with the downloaded programs, to avoid touching a demo that the user is running."""
     folder = tmp_path_factory.mktemp("cache")
     (folder / "conda").symlink_to(conda.KUBERNETES.ensure().parent)
@@ -89,36 +93,38 @@ def own_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 
 @pytest.fixture(scope="module")
-def demo(own_cache: Path) -> Iterator[Demo]:
+def demo(isolated_cache: Path) -> Iterator[RunningDemo]:
     control_plane = ControlPlane(NAME)
     try:
-        done = make("demo", KEEP="1")
-        assert done.returncode == 0, done.stdout
-        folder = own_cache / "instances" / NAME
+        result = make("demo", KEEP="1")
+        assert result.returncode == 0, result.stdout
+        folder = isolated_cache / "instances" / NAME
         key = (folder / "demo/private_key.pem").read_text()
-        account = Account(control_plane, key, ControlClient.read(ready_file(folder)))
-        yield Demo(Stage(control_plane, folder / "demo", Screen(), account), done.stdout.splitlines()[-1])
+        account = DemoAccount(control_plane, key, ControlClient.read(ready_file(folder)))
+        yield RunningDemo(
+            SnowflakeDemo(control_plane, folder / "demo", Screen(), account), result.stdout.splitlines()[-1]
+        )
     finally:
         control_plane.stop()
 
 
-def test_quick_start_runs_as_written(demo: Demo) -> None:
-    blocks = fenced(DOCS / "quickstart.md")
+def test_quick_start_runs_as_written(demo: RunningDemo) -> None:
+    blocks = fenced_blocks(DOCS / "quickstart.md")
     assert {language for language, _ in blocks} == {"sh", "text"}
     since = len(demo.stage.account.statements())
     for (language, block), (next_language, error) in zip(blocks, [*blocks[1:], ("", "")], strict=True):
         if next_language == "text":
-            done = demo.attempt(block)
-            assert done.returncode == 1
-            assert re.search(".*".join(map(re.escape, error.strip().split("..."))), done.stdout), done.stdout
+            result = demo.attempt(block)
+            assert result.returncode == 1
+            assert re.search(".*".join(map(re.escape, error.strip().split("..."))), result.stdout), result.stdout
         elif language == "sh":
             demo.shell(block)
     sent = "\n".join(each.text for each in demo.stage.account.statements(since) if each.outcome == "ok")
     assert re.search(r"ADD COLUMN.*'Changed by hand'.*'Managed by Freehold'.*DROP DATABASE", sent, re.DOTALL), sent
-    until(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), 30, "the event of the drift")
+    wait_until(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), 30, "the event of the drift")
 
 
-def test_helm_and_freehold_work_in_demo_shell(demo: Demo) -> None:
+def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
     assert demo.shell("helm list --all-namespaces --short") == "freehold\n"
     assert "the webhook answered a dry run" in demo.shell("COLUMNS=200 freehold doctor")
     assert 'CREATE DATABASE "LEGACY" -- refused: 002002\n' in demo.shell("devstack statements")
@@ -126,21 +132,21 @@ def test_helm_and_freehold_work_in_demo_shell(demo: Demo) -> None:
     assert "nothing to do" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
 
 
-def test_logs_work_and_exec_points_to_cluster_demo(demo: Demo) -> None:
+def test_logs_work_and_exec_points_to_cluster_demo(demo: RunningDemo) -> None:
     account = "--namespace freehold-system deployment/freehold-account"
     assert "holds 64 of 64 partitions" in demo.shell(f"kubectl logs {account}")
     assert len(demo.shell(f"kubectl logs {account} --tail=1").splitlines()) == 1
     assert "make demo-cluster" in demo.attempt(f"kubectl exec {account} -- true").stdout
 
 
-def test_kubeconfigs_and_listening_ports_use_loopback(demo: Demo) -> None:
+def test_kubeconfigs_and_listening_ports_use_loopback(demo: RunningDemo) -> None:
     kubeconfigs = [yaml.safe_load(each.read_text()) for each in demo.stage.folder.parent.rglob("*.kubeconfig")]
     assert {urlsplit(each["clusters"][0]["cluster"]["server"]).hostname for each in kubeconfigs} == {"127.0.0.1"}
     sockets = [each for process in demo.processes() for each in process.net_connections("tcp")]
     assert {each.laddr[0] for each in sockets if each.status == psutil.CONN_LISTEN} == {"127.0.0.1"}
 
 
-def test_each_process_runs_under_its_own_service_account(demo: Demo) -> None:
+def test_each_process_runs_under_its_own_service_account(demo: RunningDemo) -> None:
     programs = {Path(each.cmdline()[1]).name: each for each in demo.processes()}
     for name in ("freehold-webhook", "freehold-account", "freehold-schema"):
         kubeconfig = programs[name].environ()["KUBECONFIG"]
@@ -148,7 +154,7 @@ def test_each_process_runs_under_its_own_service_account(demo: Demo) -> None:
         assert user == f"system:serviceaccount:freehold-system:{name}"
 
 
-def test_killed_process_is_restarted(demo: Demo) -> None:
+def test_killed_process_is_restarted(demo: RunningDemo) -> None:
     next(each for each in demo.processes() if each.cmdline()[1].endswith("freehold-webhook")).kill()
 
     def restarted() -> bool:
@@ -157,35 +163,35 @@ def test_killed_process_is_restarted(demo: Demo) -> None:
             each["restartCount"] and each["ready"] for pod in pods for each in pod["status"]["containerStatuses"]
         )
 
-    until(restarted, 120, "the webhook to be restarted and ready")
+    wait_until(restarted, 120, "the webhook to be restarted and ready")
 
 
-def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: Demo) -> None:
+def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: RunningDemo) -> None:
     api, before = demo.stage.cluster.api, set(demo.processes())
     container = {"name": "only", "image": "any", "command": ["freehold-webhook"], "args": ["a\0b"]}
     metadata = {"name": "odd", "namespace": "freehold-system"}
     api.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container]}})
     path = api.path("v1", "Pod", "freehold-system", "odd")
-    until(lambda: "embedded null byte" in str(api.get(path)), 60, "the reason in the pod's status")
+    wait_until(lambda: "embedded null byte" in str(api.get(path)), 60, "the reason in the pod's status")
     api.delete(path)
-    until(lambda: api.get(path) is None, 60, "the pod to be gone")
+    wait_until(lambda: api.get(path) is None, 60, "the pod to be gone")
     assert before <= set(demo.processes())
 
 
-def test_second_kept_demo_is_rejected_and_first_keeps_running(demo: Demo) -> None:
-    done = make("demo", KEEP="1")
-    assert done.returncode != 0
-    assert "is running already\nstop it with" in done.stdout
+def test_second_kept_demo_is_rejected_and_first_keeps_running(demo: RunningDemo) -> None:
+    result = make("demo", KEEP="1")
+    assert result.returncode != 0
+    assert "is running already\nstop it with" in result.stdout
     assert demo.stage.cluster.ready
 
 
-def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: Demo, own_cache: Path) -> None:
-    for step in ENDING:
-        demo.stage.play(step)
+def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: RunningDemo, isolated_cache: Path) -> None:
+    for step in CLEANUP_STEPS:
+        demo.stage.run_step(step)
     processes = demo.processes()
     assert make("demo-down").returncode == 0
     assert not psutil.wait_procs(processes, timeout=30)[1]
-    assert list((own_cache / "instances").iterdir()) == []
+    assert list((isolated_cache / "instances").iterdir()) == []
 
 
 @pytest.mark.parametrize(
@@ -196,11 +202,11 @@ def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: Demo, own_cache: 
     ],
 )
 def test_failed_start_prints_one_message_and_cleans_up(
-    own_cache: Path, variables: dict[str, str], message: str
+    isolated_cache: Path, variables: dict[str, str], message: str
 ) -> None:
-    before = set(own_cache.glob("instances/*"))
-    done = make("demo", **variables)
-    assert done.returncode != 0
-    assert done.stdout.count(message) == 1
-    assert "Traceback" not in done.stdout
-    assert set(own_cache.glob("instances/*")) == before
+    before = set(isolated_cache.glob("instances/*"))
+    result = make("demo", **variables)
+    assert result.returncode != 0
+    assert result.stdout.count(message) == 1
+    assert "Traceback" not in result.stdout
+    assert set(isolated_cache.glob("instances/*")) == before

@@ -22,7 +22,7 @@ import yaml
 from freehold_devstack import conda
 from freehold_devstack.errors import DevstackError, DownloadError, MissingPrerequisiteError
 
-TOOL = conda.Environment("tool", "the tool", ("tool",), ("tool",))
+TOOL = conda.CondaEnvironment("tool", "the tool", ("tool",), ("tool",))
 PACKAGE = "noarch/tool-1.0-0.tar.bz2"
 
 
@@ -88,8 +88,8 @@ def test_failed_download_names_package_and_remedy(served: Path, tmp_path: Path) 
 @pytest.mark.usefixtures("served")
 def test_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(conda, "STALL_SECONDS", 0.3)
-    with socket.create_server(("127.0.0.1", 0)) as silent:
-        monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{silent.getsockname()[1]}/mirror")
+    with socket.create_server(("127.0.0.1", 0)) as unresponsive:
+        monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{unresponsive.getsockname()[1]}/mirror")
         with pytest.raises(DownloadError, match="no data has arrived"):
             TOOL.ensure()
 
@@ -125,18 +125,22 @@ def test_unsupported_platform_error_lists_supported_platforms(monkeypatch: pytes
         conda.KUBERNETES.ensure()
 
 
-@pytest.mark.parametrize(("library", "found"), [(("glibc", "2.17"), "glibc 2.17"), (("", ""), "another C library")])
+@pytest.mark.parametrize(
+    ("library", "description"), [(("glibc", "2.17"), "glibc 2.17"), (("", ""), "another C library")]
+)
 def test_old_glibc_or_other_libc_is_rejected(
-    monkeypatch: pytest.MonkeyPatch, library: tuple[str, str], found: str
+    monkeypatch: pytest.MonkeyPatch, library: tuple[str, str], description: str
 ) -> None:
     monkeypatch.setattr(conda, "_platform", lambda: "linux-64")
     monkeypatch.setattr(platform, "libc_ver", lambda: library)
-    with pytest.raises(MissingPrerequisiteError, match=f"needs glibc 2.28 or later, and this machine has {found}\n"):
+    with pytest.raises(
+        MissingPrerequisiteError, match=f"needs glibc 2.28 or later, and this machine has {description}\n"
+    ):
         conda.KUBERNETES.ensure()
 
 
 @pytest.mark.parametrize("environment", conda.ENVIRONMENTS, ids=lambda each: each.name)
-def test_lock_file_pins_every_spec_and_contains_no_host(environment: conda.Environment) -> None:
+def test_lock_file_pins_every_spec_and_contains_no_host(environment: conda.CondaEnvironment) -> None:
     assert "://" not in conda.LOCK_FILE.read_text()
     for spec in environment.specs:
         name, version = spec.removesuffix(".*").split()

@@ -16,8 +16,8 @@ import pytest
 from freehold_devstack import cache, conda
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import AlreadyRunningError
-from freehold_devstack.processes import ProcessId, until
-from freehold_devstack.state import State
+from freehold_devstack.processes import ProcessId, wait_until
+from freehold_devstack.state import InstanceState
 
 
 def apply(control_plane: ControlPlane, namespace: str, *manifests: dict[str, object]) -> None:
@@ -25,21 +25,21 @@ def apply(control_plane: ControlPlane, namespace: str, *manifests: dict[str, obj
     control_plane.kubectl("apply", "--namespace", namespace, "-f", "-", input=json.dumps(listed))
 
 
-def certificates(kind: str, name: str, spec: dict[str, object]) -> dict[str, object]:
+def cert_manager_manifest(kind: str, name: str, spec: dict[str, object]) -> dict[str, object]:
     return {"apiVersion": "cert-manager.io/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
 
 
 def processes(name: str) -> dict[str, ProcessId]:
     """Return an instance's processes by component."""
-    state = State(name)
+    state = InstanceState(name)
     record = state.record()
     assert record is not None
     running = {component.name: state.process(component.name) for component in state.components()}
     return {"supervisor": record.supervisor} | {name: process for name, process in running.items() if process}
 
 
-def wait_until_gone(ids: dict[str, ProcessId]) -> None:
-    until(lambda: not any(process.alive for process in ids.values()), 20, f"{', '.join(ids)} to be gone")
+def wait_for_exit(ids: dict[str, ProcessId]) -> None:
+    wait_until(lambda: not any(process.alive for process in ids.values()), 20, f"{', '.join(ids)} to be gone")
 
 
 @pytest.fixture
@@ -95,10 +95,10 @@ def test_rbac_is_enforced_for_service_accounts(control_plane: ControlPlane, name
     def may_list(resource: str) -> bool:
         return control_plane.kubectl(kubeconfig, "get", resource, check=False).returncode == 0
 
-    until(lambda: may_list("configmaps"), 20, "the grant to take effect")  # the authorizer's cache may lag
-    refused = control_plane.kubectl(kubeconfig, "get", "secrets", check=False)
-    assert refused.returncode == 1
-    assert f'User "system:serviceaccount:{namespace}:reader" cannot list resource "secrets"' in refused.stderr
+    wait_until(lambda: may_list("configmaps"), 20, "the grant to take effect")  # the authorizer's cache may lag
+    result = control_plane.kubectl(kubeconfig, "get", "secrets", check=False)
+    assert result.returncode == 1
+    assert f'User "system:serviceaccount:{namespace}:reader" cannot list resource "secrets"' in result.stderr
 
 
 def test_failed_command_includes_kubectl_stderr(control_plane: ControlPlane) -> None:
@@ -113,14 +113,14 @@ def test_cert_manager_issues_certificate_from_self_signed_ca(from_source: Contro
     apply(
         control_plane,
         namespace,
-        certificates("Issuer", "root", {"selfSigned": {}}),
-        certificates(
+        cert_manager_manifest("Issuer", "root", {"selfSigned": {}}),
+        cert_manager_manifest(
             "Certificate",
             "ca",
             {"isCA": True, "commonName": "ca", "secretName": "ca", "issuerRef": {"name": "root"}},
         ),
-        certificates("Issuer", "ca", {"ca": {"secretName": "ca"}}),
-        certificates(
+        cert_manager_manifest("Issuer", "ca", {"ca": {"secretName": "ca"}}),
+        cert_manager_manifest(
             "Certificate", "leaf", {"dnsNames": ["a.example"], "secretName": "leaf", "issuerRef": {"name": "ca"}}
         ),
     )
@@ -137,10 +137,10 @@ def test_cert_manager_issues_certificate_from_self_signed_ca(from_source: Contro
 
 @pytest.mark.go
 def test_cert_manager_webhook_rejects_invalid_issuer(from_source: ControlPlane) -> None:
-    bad = certificates("Issuer", "both", {"selfSigned": {}, "ca": {"secretName": "x"}})
-    refused = from_source.kubectl("create", "-f", "-", input=json.dumps(bad), check=False)
-    assert refused.returncode == 1
-    assert 'admission webhook "webhook.cert-manager.io" denied the request' in refused.stderr
+    bad = cert_manager_manifest("Issuer", "both", {"selfSigned": {}, "ca": {"secretName": "x"}})
+    result = from_source.kubectl("create", "-f", "-", input=json.dumps(bad), check=False)
+    assert result.returncode == 1
+    assert 'admission webhook "webhook.cert-manager.io" denied the request' in result.stderr
 
 
 def test_namespace_with_contents_can_be_deleted(control_plane: ControlPlane) -> None:
@@ -160,7 +160,7 @@ def test_second_instance_is_isolated_and_survives_api_server_restart(
         second.start_apiserver()
         assert second.kubectl("get", "configmap", "kept").returncode == 0
         ids = processes(second.name)
-    wait_until_gone(ids)
+    wait_for_exit(ids)
     assert not second.state.directory.exists()
 
 
@@ -175,7 +175,7 @@ def test_starting_instance_blocks_only_its_own_callers() -> None:
     with ThreadPoolExecutor(1) as pool, ExitStack() as cleanup:
         cleanup.callback(first.stop)
         started = pool.submit(first.ensure_started)
-        until(lambda: first.state.process("etcd") is not None, 60, "etcd to start")
+        wait_until(lambda: first.state.process("etcd") is not None, 60, "etcd to start")
         etcd = processes(first.name)["etcd"]
         etcd.signal(signal.SIGSTOP)
         with cache.locked("instances"):
@@ -191,14 +191,14 @@ def test_killing_owner_removes_processes_and_state(owned: tuple[str, subprocess.
     ids = processes(name)
     assert set(ids) == {"supervisor", "etcd", "kube-apiserver", "kube-controller-manager"}
     owner.kill()
-    wait_until_gone(ids)
-    until(lambda: not State(name).directory.exists(), 20, "its state to be gone")
+    wait_for_exit(ids)
+    wait_until(lambda: not InstanceState(name).directory.exists(), 20, "its state to be gone")
 
 
 def test_killing_supervisor_stops_all_processes(owned: tuple[str, subprocess.Popen[str]]) -> None:
     name, _ = owned
     ids = processes(name)
     ids["supervisor"].signal(signal.SIGKILL)
-    wait_until_gone(ids)
+    wait_for_exit(ids)
     ControlPlane(name).stop()
-    assert not State(name).directory.exists()
+    assert not InstanceState(name).directory.exists()

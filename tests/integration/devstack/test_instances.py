@@ -13,10 +13,10 @@ import pytest
 
 from freehold_devstack import cli, instance
 from freehold_devstack.errors import AlreadyRunningError
-from freehold_devstack.instance import Ended
+from freehold_devstack.instance import StoppedInstance
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import ProcessId
-from freehold_devstack.state import Record, State
+from freehold_devstack.state import InstanceRecord, InstanceState
 
 
 @pytest.fixture
@@ -28,10 +28,12 @@ def start(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Callable[
         def start(name: str, owner: int | None = None, tier: Tier = Tier.CONTROL_PLANE) -> ProcessId:
             process = started.enter_context(subprocess.Popen(("sleep", "60")))
             started.callback(process.kill)
-            supervisor = ProcessId.of(process.pid)
-            State(name).create()
-            owned_by = ProcessId.of(owner) if owner else None
-            State(name).save_record(Record(tier, supervisor, "https://127.0.0.1:1", "/absent", owned_by))
+            supervisor = ProcessId.from_pid(process.pid)
+            InstanceState(name).create()
+            owned_by = ProcessId.from_pid(owner) if owner else None
+            InstanceState(name).save_record(
+                InstanceRecord(tier, supervisor, "https://127.0.0.1:1", "/absent", owned_by)
+            )
             return supervisor
 
         yield start
@@ -45,13 +47,13 @@ def test_down_stops_named_instance_and_removes_dead_ones(
     cli.down("demo")
     assert capsys.readouterr().err == "dead: leftovers of a run that was killed: removed\ndemo: ended\n"
     assert (demo.alive, mine.alive) == (False, True)
-    assert [left.name for left in instance.instances()] == ["mine"]
+    assert [left.name for left in instance.list_instances()] == ["mine"]
 
 
 def test_down_without_name_skips_instances_with_live_owner(start: Callable[..., ProcessId]) -> None:
     start("mine")
     owned = start("tests", owner=os.getpid())
-    assert instance.end() == [Ended("mine", killed=False)]
+    assert instance.stop_instances() == [StoppedInstance("mine", killed=False)]
     assert owned.alive
 
 
@@ -60,10 +62,10 @@ def test_env_fails_for_cluster_tier_instance(
 ) -> None:
     start("nodes", tier=Tier.CLUSTER)
     monkeypatch.setattr(sys, "argv", ["devstack", "env", "--name", "nodes"])
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as exit_info:
         cli.main()
     printed = capsys.readouterr()
-    assert (ended.value.code, printed.out) == (1, "")
+    assert (exit_info.value.code, printed.out) == (1, "")
     assert "devstack kubectl`" in printed.err
 
 

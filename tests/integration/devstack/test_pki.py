@@ -12,30 +12,30 @@ import yaml
 from cryptography import x509
 from cryptography.x509.oid import NameOID
 
-from freehold_devstack.pki import Authority, Pair, kubeconfig
+from freehold_devstack.pki import CertificatePair, LocalCA, kubeconfig
 
 
-def handshake(folder: Path, server: Pair, client: Pair, trust: bytes, name: str) -> str:
+def handshake(folder: Path, server: CertificatePair, client: CertificatePair, trust: bytes, name: str) -> str:
     """Perform a mutual TLS handshake with strict verification and return the client's common name."""
     for pair, file in ((server, "server"), (client, "client")):
         pair.write(folder, file)
-    serving = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cadata=trust.decode())
-    serving.verify_mode = ssl.CERT_REQUIRED
-    serving.load_cert_chain(folder / "server.crt", folder / "server.key")
-    asking = ssl.create_default_context(cadata=trust.decode())
-    asking.load_cert_chain(folder / "client.crt", folder / "client.key")
-    for context in (serving, asking):
+    server_context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cadata=trust.decode())
+    server_context.verify_mode = ssl.CERT_REQUIRED
+    server_context.load_cert_chain(folder / "server.crt", folder / "server.key")
+    client_context = ssl.create_default_context(cadata=trust.decode())
+    client_context.load_cert_chain(folder / "client.crt", folder / "client.key")
+    for context in (server_context, client_context):
         context.verify_flags |= ssl.VERIFY_X509_STRICT
     left, right = socket.socketpair()
     with right:
 
-        def ask() -> None:
-            with asking.wrap_socket(left, server_hostname=name) as connection:
+        def connect() -> None:
+            with client_context.wrap_socket(left, server_hostname=name) as connection:
                 connection.recv(1)
 
-        thread = threading.Thread(target=ask)
+        thread = threading.Thread(target=connect)
         thread.start()
-        with serving.wrap_socket(right, server_side=True) as connection:
+        with server_context.wrap_socket(right, server_side=True) as connection:
             presented = connection.getpeercert(binary_form=True)
             connection.send(b".")
         thread.join()
@@ -46,14 +46,14 @@ def handshake(folder: Path, server: Pair, client: Pair, trust: bytes, name: str)
 
 @pytest.mark.parametrize("name", ["localhost", "127.0.0.1"])
 def test_mutual_tls_passes_strict_verification(tmp_path: Path, name: str) -> None:
-    authority = Authority()
+    authority = LocalCA()
     server = authority.issue("server", names=("localhost", "127.0.0.1"))
     client = authority.issue("alice", organization="group")
     assert handshake(tmp_path, server, client, authority.pair.certificate, name) == "alice"
 
 
-@pytest.mark.parametrize("credentials", [Pair(b"certificate", b"key"), "token"])
-def test_kubeconfig_is_self_contained(credentials: Pair | str) -> None:
+@pytest.mark.parametrize("credentials", [CertificatePair(b"certificate", b"key"), "token"])
+def test_kubeconfig_is_self_contained(credentials: CertificatePair | str) -> None:
     config = yaml.safe_load(kubeconfig("https://server:1", b"ca", credentials, "team"))
     assert config["clusters"][0]["cluster"] == {"server": "https://server:1", "certificate-authority-data": "Y2E="}
     assert config["contexts"][0]["context"]["namespace"] == "team"

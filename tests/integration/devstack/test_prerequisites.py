@@ -18,7 +18,7 @@ from freehold_devstack.prerequisites import Tier
 
 
 @pytest.fixture
-def ordinary_user(monkeypatch: pytest.MonkeyPatch) -> None:
+def non_root_user(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
 
 
@@ -28,31 +28,31 @@ def root_user(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def empty_machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
+def bin_dir(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     """Replace the system PATH with an empty directory and return it."""
     monkeypatch.setattr(prerequisites, "SYSTEM_PATH", str(tmp_path))
     return tmp_path
 
 
-def script(folder: Path, name: str, text: str) -> None:
+def write_script(folder: Path, name: str, text: str) -> None:
     path = folder / name
     path.write_text(f"#!/bin/sh\n{text}\n")
     path.chmod(0o755)
 
 
-def program(folder: Path, name: str, output: str, code: int = 0) -> None:
-    script(folder, name, f"echo '{output}' >&{2 if code else 1}; exit {code}")
+def fake_program(folder: Path, name: str, output: str, code: int = 0) -> None:
+    write_script(folder, name, f"echo '{output}' >&{2 if code else 1}; exit {code}")
 
 
-@pytest.mark.usefixtures("ordinary_user")
+@pytest.mark.usefixtures("non_root_user")
 def test_cluster_tier_without_root_suggests_alternatives() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"needs root on Linux\n.*sudo.*KUBECONFIG"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
 @pytest.mark.usefixtures("root_user")
-def test_cluster_tier_without_mount_permission_suggests_privileged_container(empty_machine: Path) -> None:
-    program(empty_machine, "unshare", "unshare: unshare failed: Operation not permitted", code=1)
+def test_cluster_tier_without_mount_permission_suggests_privileged_container(bin_dir: Path) -> None:
+    fake_program(bin_dir, "unshare", "unshare: unshare failed: Operation not permitted", code=1)
     with pytest.raises(MissingPrerequisiteError, match=r"root may not .*Operation not permitted\n.*--privileged"):
         prerequisites.ensure(Tier.CLUSTER)
 
@@ -72,7 +72,7 @@ def test_overlay_is_supported_except_on_another_overlay(tmp_path: Path) -> None:
     assert list((tmp_path / "merged").iterdir()) == []
 
 
-@pytest.mark.usefixtures("empty_machine", "root_user")
+@pytest.mark.usefixtures("bin_dir", "root_user")
 def test_missing_programs_error_includes_install_command() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"run: sudo apt-get install .*util-linux"):
         prerequisites.ensure(Tier.CLUSTER)
@@ -80,71 +80,69 @@ def test_missing_programs_error_includes_install_command() -> None:
 
 @pytest.mark.parametrize("code", [0, 100])
 def test_package_is_installed_without_starting_its_service(
-    monkeypatch: pytest.MonkeyPatch, empty_machine: Path, code: int
+    monkeypatch: pytest.MonkeyPatch, bin_dir: Path, code: int
 ) -> None:
-    policy, answers, disabled = (empty_machine / name for name in ("policy", "answers", "disabled"))
-    monkeypatch.setattr(prerequisites, "POLICY", policy)
+    policy, exit_codes, disabled = (bin_dir / name for name in ("policy", "answers", "disabled"))
+    monkeypatch.setattr(prerequisites, "POLICY_RC_D", policy)
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    script(empty_machine, "apt-get", f"{policy}; echo $? >> {answers}; exit {code}")
-    script(empty_machine, "systemctl", f'echo "$*" > {disabled}')
+    write_script(bin_dir, "apt-get", f"{policy}; echo $? >> {exit_codes}; exit {code}")
+    write_script(bin_dir, "systemctl", f'echo "$*" > {disabled}')
     with contextlib.nullcontext() if code == 0 else pytest.raises(MissingPrerequisiteError, match="apt-get install"):
         prerequisites.install(["containerd"])
-    assert answers.read_text() == "101\n101\n"
+    assert exit_codes.read_text() == "101\n101\n"
     assert disabled.read_text() == "disable --now containerd\n"
     assert not policy.exists()
 
 
-def test_existing_service_policy_is_kept(monkeypatch: pytest.MonkeyPatch, empty_machine: Path) -> None:
-    script(empty_machine, "policy", "exit 102")
-    monkeypatch.setattr(prerequisites, "POLICY", empty_machine / "policy")
+def test_existing_service_policy_is_kept(monkeypatch: pytest.MonkeyPatch, bin_dir: Path) -> None:
+    write_script(bin_dir, "policy", "exit 102")
+    monkeypatch.setattr(prerequisites, "POLICY_RC_D", bin_dir / "policy")
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    script(empty_machine, "apt-get", "")
+    write_script(bin_dir, "apt-get", "")
     prerequisites.install(["runc"])
-    assert "exit 102" in (empty_machine / "policy").read_text()
+    assert "exit 102" in (bin_dir / "policy").read_text()
 
 
-@pytest.mark.usefixtures("ordinary_user", "empty_machine")
+@pytest.mark.usefixtures("non_root_user", "bin_dir")
 def test_missing_go_error_names_required_version() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"Go is missing; Go 1\.26\.0 .*\ninstall Go 1\.26\.0 or newer"):
-        prerequisites.go("1.26.0")
+        prerequisites.ensure_go("1.26.0")
 
 
-def test_go_too_old_to_download_toolchains_is_rejected(empty_machine: Path) -> None:
-    program(empty_machine, "go", "go1.19.8\n")
+def test_go_too_old_to_download_toolchains_is_rejected(bin_dir: Path) -> None:
+    fake_program(bin_dir, "go", "go1.19.8\n")
     with pytest.raises(MissingPrerequisiteError, match=r"Go 1\.26\.0 builds .*go is go1\.19\.8\n.*GOTOOLCHAIN=auto"):
-        prerequisites.go("1.26.0")
+        prerequisites.ensure_go("1.26.0")
 
 
-def test_old_go_with_local_toolchain_is_rejected(empty_machine: Path) -> None:
-    program(empty_machine, "go", "go1.24.4\nlocal")
+def test_old_go_with_local_toolchain_is_rejected(bin_dir: Path) -> None:
+    fake_program(bin_dir, "go", "go1.24.4\nlocal")
     with pytest.raises(MissingPrerequisiteError, match=r"is go1\.24\.4, and GOTOOLCHAIN=local has it fetch no other\n"):
-        prerequisites.go("1.26.0")
+        prerequisites.ensure_go("1.26.0")
 
 
 @pytest.mark.parametrize("settings", ["go1.26.8\nlocal", "go1.26.0\n", "go1.21.0\nauto", "go1.22.1\ngo1.22.1+auto"])
-def test_go_that_has_or_can_download_required_version_is_used(empty_machine: Path, settings: str) -> None:
-    program(empty_machine, "go", settings)
-    assert prerequisites.go("1.26.0") == str(empty_machine / "go")
+def test_go_that_has_or_can_download_required_version_is_used(bin_dir: Path, settings: str) -> None:
+    fake_program(bin_dir, "go", settings)
+    assert prerequisites.ensure_go("1.26.0") == str(bin_dir / "go")
 
 
-def test_go_is_installed_from_apt_after_update_if_new_enough(
-    monkeypatch: pytest.MonkeyPatch, empty_machine: Path
-) -> None:
+def test_go_is_installed_from_apt_after_update_if_new_enough(monkeypatch: pytest.MonkeyPatch, bin_dir: Path) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    monkeypatch.setattr(prerequisites, "POLICY", empty_machine / "policy")
+    monkeypatch.setattr(prerequisites, "POLICY_RC_D", bin_dir / "policy")
     monkeypatch.delenv("GOTOOLCHAIN", raising=False)
-    lists, installed = empty_machine / "lists", empty_machine / "go"
-    script(empty_machine, "apt-cache", f'[ ! -e {lists} ] || echo "  Candidate: 2:1.26~2"')
-    script(
-        empty_machine,
+    lists, installed = bin_dir / "lists", bin_dir / "go"
+    write_script(bin_dir, "apt-cache", f'[ ! -e {lists} ] || echo "  Candidate: 2:1.26~2"')
+    write_script(
+        bin_dir,
         "apt-get",
         f'case "$*" in *update) : > {lists};; *golang-go) printf "#!/bin/sh\necho go1.26.1\n" > {installed}; '
         f"/bin/chmod +x {installed};; esac",
     )
-    assert prerequisites.go("1.26.0") == str(installed)
+    assert prerequisites.ensure_go("1.26.0") == str(installed)
     installed.unlink()
     with pytest.raises(MissingPrerequisiteError, match="Go is missing"):
-        prerequisites.go("1.27.0")
+        prerequisites.ensure_go("1.27.0")
 
 
 @pytest.mark.go
@@ -163,12 +161,12 @@ def test_failed_build_shows_compiler_output_and_caches_nothing(monkeypatch: pyte
 def test_go_caches_stay_in_home_unless_it_is_unwritable(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("FREEHOLD_CACHE", "/caches")
     monkeypatch.setenv("HOME", str(tmp_path))
-    assert cache.of_go() == {}
-    elsewhere = {"GOCACHE": "/caches/gocache", "GOMODCACHE": "/caches/gomodcache"}
+    assert cache.go_environment() == {}
+    fallback = {"GOCACHE": "/caches/gocache", "GOMODCACHE": "/caches/gomodcache"}
     monkeypatch.setenv("HOME", str(tmp_path / "absent"))
-    assert cache.of_go() == elsewhere
+    assert cache.go_environment() == fallback
     monkeypatch.delenv("HOME")
-    assert cache.of_go() == elsewhere
+    assert cache.go_environment() == fallback
 
 
 def test_cache_key_changes_with_every_input(tmp_path: Path) -> None:

@@ -34,7 +34,7 @@ def test_only_ports_paths_and_variables_are_replaced() -> None:
 
 
 @pytest.mark.parametrize(
-    ("refused", "reason"),
+    ("manifest", "reason"),
     [
         (pod() | {"metadata": {"name": "first", "namespace": "team"}}, "not in the namespace freehold-system"),
         (pod(command=["python"]), "the command is neither"),
@@ -44,6 +44,6 @@ def test_only_ports_paths_and_variables_are_replaced() -> None:
         (pod(env=[{"name": "KEY", "valueFrom": {"secretKeyRef": {}}}]), "the variable KEY has a valueFrom"),
     ],
 )
-def test_pod_that_needs_container_is_rejected(refused: dict[str, Any], reason: str) -> None:
+def test_pod_that_needs_container_is_rejected(manifest: dict[str, Any], reason: str) -> None:
     with pytest.raises(UnsupportedPodError, match=reason):
-        local_command(refused, Path("/volumes"), {})
+        local_command(manifest, Path("/volumes"), {})

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from freehold_devstack.errors import StartError
-from freehold_devstack.processes import WITH_PARENT, ProcessId, until
+from freehold_devstack.processes import DIE_WITH_PARENT, ProcessId, wait_until
 
 
 @pytest.fixture
@@ -27,14 +27,14 @@ def sleeper() -> Iterator[subprocess.Popen[bytes]]:
 
 def test_process_is_killed_with_its_descendants(sleeper: subprocess.Popen[bytes]) -> None:
     assert sleeper.stdout
-    process, child = ProcessId.of(sleeper.pid), ProcessId.of(int(sleeper.stdout.readline()))
+    process, child = ProcessId.from_pid(sleeper.pid), ProcessId.from_pid(int(sleeper.stdout.readline()))
     process.kill()
     assert not process.alive
     assert not child.alive
 
 
 def test_reused_pid_is_not_signaled(sleeper: subprocess.Popen[bytes]) -> None:
-    process = ProcessId.of(sleeper.pid)
+    process = ProcessId.from_pid(sleeper.pid)
     earlier = replace(process, start=process.start - 1)
     assert not earlier.alive
     earlier.signal(signal.SIGKILL)
@@ -44,7 +44,7 @@ def test_reused_pid_is_not_signaled(sleeper: subprocess.Popen[bytes]) -> None:
 
 
 def test_zombie_is_not_alive(sleeper: subprocess.Popen[bytes]) -> None:
-    process = ProcessId.of(sleeper.pid)
+    process = ProcessId.from_pid(sleeper.pid)
     os.kill(sleeper.pid, signal.SIGKILL)
     assert process.wait(5)
     assert not process.alive
@@ -55,26 +55,28 @@ def test_nonexistent_pid_counts_as_exited() -> None:
     gone.signal(signal.SIGKILL)
     assert gone.wait(0)
     with pytest.raises(ProcessLookupError):
-        ProcessId.of(gone.pid)
+        ProcessId.from_pid(gone.pid)
 
 
-@pytest.mark.skipif(not WITH_PARENT, reason="needs Linux and setpriv")
+@pytest.mark.skipif(not DIE_WITH_PARENT, reason="needs Linux and setpriv")
 def test_process_tied_to_parent_dies_with_it() -> None:
-    program = f"import subprocess; print(subprocess.Popen({(*WITH_PARENT, 'sleep', '60')!r}).pid, flush=True); input()"
+    program = (
+        f"import subprocess; print(subprocess.Popen({(*DIE_WITH_PARENT, 'sleep', '60')!r}).pid, flush=True); input()"
+    )
     with subprocess.Popen(
         (sys.executable, "-c", program), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as parent:
         assert parent.stdout
-        child = ProcessId.of(int(parent.stdout.readline()))
+        child = ProcessId.from_pid(int(parent.stdout.readline()))
         # The parent-death signal is only known to be set once setpriv has executed the command.
-        until(lambda: Path(f"/proc/{child.pid}/comm").read_text() == "sleep\n", 30, "the child to be itself")
+        wait_until(lambda: Path(f"/proc/{child.pid}/comm").read_text() == "sleep\n", 30, "the child to be itself")
         parent.kill()
-    until(lambda: not child.alive, 30, "the child to be gone")
+    wait_until(lambda: not child.alive, 30, "the child to be gone")
 
 
 def test_until_returns_on_condition_or_times_out_with_description() -> None:
     event = threading.Event()
     threading.Timer(0.1, event.set).start()
-    until(event.is_set, 5, "the event")
+    wait_until(event.is_set, 5, "the event")
     with pytest.raises(StartError, match=r"in vain for the moon to fall\nlook up"):
-        until(lambda: False, 0, "the moon to fall", lambda: "look up")
+        wait_until(lambda: False, 0, "the moon to fall", lambda: "look up")

@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from freehold_devstack.registry import MANIFEST, digest_of, server
+from freehold_devstack.registry import MANIFEST, compute_digest, create_server
 
 LAYER = b"content of a layer" * 1000
 
 
 def write_archive(path: Path, reference: str, layer: bytes = LAYER) -> None:
     """Write a docker-archive in buildah's format."""
-    configuration = json.dumps({"rootfs": {"type": "layers", "diff_ids": [digest_of(layer)]}}).encode()
+    configuration = json.dumps({"rootfs": {"type": "layers", "diff_ids": [compute_digest(layer)]}}).encode()
     manifest = json.dumps([{"Config": "c.json", "RepoTags": [reference], "Layers": ["l.tar"]}]).encode()
     with tarfile.open(path, "w") as tar:
         for name, data in (("l.tar", layer), ("c.json", configuration), ("manifest.json", manifest)):
@@ -32,7 +32,7 @@ def write_archive(path: Path, reference: str, layer: bytes = LAYER) -> None:
 
 @pytest.fixture
 def registry(tmp_path: Path) -> Iterator[str]:
-    with server(tmp_path, "127.0.0.1", 0) as running:
+    with create_server(tmp_path, "127.0.0.1", 0) as running:
         threading.Thread(target=running.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{running.server_port}/v2"
         running.shutdown()
@@ -51,12 +51,12 @@ def manifest(registry: str, name: str) -> Any:
     status, headers, body = get(f"{registry}/{name}")
     assert status == 200
     assert headers["Content-Type"] == MANIFEST
-    assert headers["Docker-Content-Digest"] == digest_of(body)
+    assert headers["Docker-Content-Digest"] == compute_digest(body)
     return json.loads(body)
 
 
 @pytest.mark.parametrize(
-    ("reference", "asked"),
+    ("reference", "path"),
     [
         ("registry.example/team/app:1", "team/app/manifests/1"),
         ("registry.example:5000/team/app:1", "team/app/manifests/1"),
@@ -66,11 +66,9 @@ def manifest(registry: str, name: str) -> Any:
         ("registry.example/library/app:1", "library/app/manifests/1"),
     ],
 )
-def test_image_is_found_regardless_of_registry_prefix(
-    registry: str, tmp_path: Path, reference: str, asked: str
-) -> None:
+def test_image_is_found_regardless_of_registry_prefix(registry: str, tmp_path: Path, reference: str, path: str) -> None:
     write_archive(tmp_path / "image.tar", reference)
-    assert manifest(registry, asked)["layers"][0]["digest"] == digest_of(LAYER)
+    assert manifest(registry, path)["layers"][0]["digest"] == compute_digest(LAYER)
 
 
 def test_layers_and_configuration_are_served_unchanged(registry: str, tmp_path: Path) -> None:
@@ -78,7 +76,7 @@ def test_layers_and_configuration_are_served_unchanged(registry: str, tmp_path: 
     described = manifest(registry, "team/app/manifests/1")
     for part in (described["config"], *described["layers"]):
         status, _, body = get(f"{registry}/team/app/blobs/{part['digest']}")
-        assert (status, digest_of(body), len(body)) == (200, part["digest"], part["size"])
+        assert (status, compute_digest(body), len(body)) == (200, part["digest"], part["size"])
 
 
 def test_manifest_is_found_by_digest(registry: str, tmp_path: Path) -> None:
@@ -96,6 +94,6 @@ def test_unknown_path_returns_404(registry: str, tmp_path: Path, path: str) -> N
 def test_added_or_replaced_image_is_served(registry: str, tmp_path: Path) -> None:
     assert get(f"{registry}/team/app/manifests/1")[0] == 404
     write_archive(tmp_path / "first.tar", "team/app:1")
-    assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == digest_of(LAYER)
+    assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == compute_digest(LAYER)
     write_archive(tmp_path / "second.tar", "team/app:1", b"another layer")
-    assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == digest_of(b"another layer")
+    assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == compute_digest(b"another layer")

@@ -15,10 +15,10 @@ import pytest
 
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import BIN, Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import BIN, ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.chart.release import Release, webhook_process
 from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import DEADLINE, Tenant
@@ -27,15 +27,15 @@ CONFIGURATION = "validatingwebhookconfiguration/freehold"
 
 
 @dataclass
-class Visits:
+class DoctorRuns:
     """The output of `freehold doctor` and the users that logged in during each run, by release state."""
 
     tenant: Tenant
     results: dict[str, subprocess.CompletedProcess[str]] = field(default_factory=dict)
     logins: dict[str, set[str | None]] = field(default_factory=dict)
 
-    def make(self, state: str, *options: str, **environment: str) -> None:
-        since = self.tenant.endpoint.sequence
+    def run(self, state: str, *options: str, **environment: str) -> None:
+        since = self.tenant.emulator.sequence
         self.results[state] = subprocess.run(
             [BIN / "freehold", "doctor", *(options or ["--output=json"])],
             env={**os.environ, "KUBECONFIG": str(self.tenant.control_plane.kubeconfig), **environment},
@@ -43,9 +43,9 @@ class Visits:
             capture_output=True,
             text=True,
         )
-        self.logins[state] = {each.user for each in self.tenant.endpoint.since(since) if each.kind == "login"}
+        self.logins[state] = {each.user for each in self.tenant.emulator.since(since) if each.kind == "login"}
 
-    def found(self, state: str, check: str) -> list[str]:
+    def findings(self, state: str, check: str) -> list[str]:
         result = self.results[state]
         assert result.stdout, result.stderr
         findings = json.loads(result.stdout)["findings"]
@@ -55,53 +55,53 @@ class Visits:
 @pytest.fixture(scope="module")
 def tenant(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
     with ControlPlane() as control_plane:
-        endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
-        yield Tenant(control_plane, endpoint, NAMESPACE)
-        endpoint.stop()
+        emulator = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
+        yield Tenant(control_plane, emulator, NAMESPACE)
+        emulator.stop()
 
 
 @pytest.fixture(scope="module")
-def visits(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Visits:
-    made, release, folder = Visits(tenant), Release(tenant.control_plane), tmp_path_factory.mktemp("doctor")
-    made.make("absent")
-    release.install("certificates.mode=selfManaged", f"allowedHosts={{{tenant.endpoint.host}}}")
-    release.control_plane.await_definitions()
-    made.make("new")
+def doctor_runs(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> DoctorRuns:
+    runs, release, folder = DoctorRuns(tenant), Release(tenant.control_plane), tmp_path_factory.mktemp("doctor")
+    runs.run("absent")
+    release.install("certificates.mode=selfManaged", f"allowedHosts={{{tenant.emulator.host}}}")
+    release.control_plane.wait_for_crds()
+    runs.run("new")
     (port,) = free_ports(1)
-    moved = {
+    url_patch = {
         "op": "replace",
         "path": "/webhooks/0/clientConfig",
         "value": {"url": f"https://127.0.0.1:{port}/validate"},
     }
-    release.kubectl("patch", CONFIGURATION, "--type=json", "--patch", json.dumps([moved]))
-    hosts = f"--allowed-hosts={tenant.endpoint.host}"
-    own = f"--self-managed-secret={NAMESPACE}/freehold-webhook-authority"
-    controller = Controller(tenant.control_plane, "account", folder, hosts)
-    with webhook_process(release, folder, hosts, own, f"--port={port}") as ready:
+    release.kubectl("patch", CONFIGURATION, "--type=json", "--patch", json.dumps([url_patch]))
+    hosts = f"--allowed-hosts={tenant.emulator.host}"
+    secret_option = f"--self-managed-secret={NAMESPACE}/freehold-webhook-authority"
+    controller = ControllerProcess(tenant.control_plane, "account", folder, hosts)
+    with webhook_process(release, folder, hosts, secret_option, f"--port={port}") as ready:
         controller.start()
-        until(ready, DEADLINE, "the webhook to be ready")
-        _move_in(tenant)
-        made.make("running")
+        wait_until(ready, DEADLINE, "the webhook to be ready")
+        _create_resources(tenant)
+        runs.run("running")
     controller.kill()
-    _break(tenant)
-    made.make("broken", SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD)
+    _break_release(tenant)
+    runs.run("broken", SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD)
     named = f"--provider={NAMESPACE}/weak"
-    made.make("named", named, SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD, COLUMNS="200")
-    return made
+    runs.run("named", named, SNOWFLAKE_USER="PAULA", SNOWFLAKE_PASSWORD=PASSWORD, COLUMNS="200")
+    return runs
 
 
-def _move_in(tenant: Tenant) -> None:
+def _create_resources(tenant: Tenant) -> None:
     for name, user, password in (("default", "ANNA", PASSWORD), ("weak", "BERT", PASSWORD), ("wrong", "CARL", "no")):
-        tenant.secret(name, password)
-        tenant.provider(user, name)
+        tenant.apply_secret(name, password)
+        tenant.apply_provider(user, name)
     tenant.apply("Warehouse", "kept", spec={"name": "KEPT"})
     tenant.apply("AccountRole", "denied", spec={"name": "DENIED", "providerRef": {"name": "weak"}})
-    tenant.ready("warehouse", "kept")
+    tenant.wait_ready("warehouse", "kept")
     tenant.kubectl("wait", "providerconfig/weak", "--for=condition=Ready")
     tenant.kubectl("wait", "providerconfig/wrong", "--for=condition=Ready=false")
 
 
-def _break(tenant: Tenant) -> None:
+def _break_release(tenant: Tenant) -> None:
     tenant.kubectl("delete", "clusterrolebinding/freehold-schema", "validatingadmissionpolicybinding/freehold-claims")
     tenant.kubectl("label", "crd/tables.snowflake.freehold.dev", "app.kubernetes.io/version=0.0.1", "--overwrite")
     tenant.kubectl("patch", "warehouse/kept", "--type=merge", '--patch={"metadata": {"finalizers": null}}')
@@ -118,13 +118,13 @@ def _break(tenant: Tenant) -> None:
 
 
 @pytest.mark.parametrize("check", ["crds", "rbac", "certificates", "webhook", "policies", "clock"])
-def test_healthy_checks_report_ok(visits: Visits, check: str) -> None:
-    found = visits.found("running", check)
-    assert {each.partition(":")[0] for each in found} == {"ok"}, found
+def test_healthy_checks_report_ok(doctor_runs: DoctorRuns, check: str) -> None:
+    findings = doctor_runs.findings("running", check)
+    assert {each.partition(":")[0] for each in findings} == {"ok"}, findings
 
 
 @pytest.mark.parametrize(
-    ("state", "check", "told"),
+    ("state", "check", "expected"),
     [
         ("new", "deployments", "error: freehold-webhook: 0 of 2 replicas ready -> kubectl -n freehold describe pods"),
         ("new", "certificates", "error: Secret freehold/freehold-webhook-authority holds no certificate"),
@@ -144,31 +144,31 @@ def test_healthy_checks_report_ok(visits: Visits, check: str) -> None:
         ("broken", "claims", 'warning: owned by a resource that is gone: "KEPT"'),
     ],
 )
-def test_finding_describes_problem(visits: Visits, state: str, check: str, told: str) -> None:
-    assert told in "\n".join(visits.found(state, check))
+def test_finding_describes_problem(doctor_runs: DoctorRuns, state: str, check: str, expected: str) -> None:
+    assert expected in "\n".join(doctor_runs.findings(state, check))
 
 
-def test_role_from_role_script_has_all_privileges(visits: Visits) -> None:
-    (found,) = (each for each in visits.found("running", "privileges") if "freehold/default" in each)
-    assert found.startswith("ok: ")
-    assert "not for" not in found
+def test_role_from_role_script_has_all_privileges(doctor_runs: DoctorRuns) -> None:
+    (findings,) = (each for each in doctor_runs.findings("running", "privileges") if "freehold/default" in each)
+    assert findings.startswith("ok: ")
+    assert "not for" not in findings
 
 
-def test_rejected_credentials_are_skipped_and_own_credentials_need_named_provider(visits: Visits) -> None:
-    assert (visits.logins["broken"], visits.logins["named"]) == ({"ANNA", "BERT"}, {"PAULA"})
+def test_rejected_credentials_are_skipped_and_own_credentials_need_named_provider(doctor_runs: DoctorRuns) -> None:
+    assert (doctor_runs.logins["broken"], doctor_runs.logins["named"]) == ({"ANNA", "BERT"}, {"PAULA"})
 
 
-def test_exit_code_distinguishes_errors_from_missing_installation(visits: Visits) -> None:
-    assert (visits.results["broken"].returncode, visits.results["absent"].returncode) == (1, 2)
+def test_exit_code_distinguishes_errors_from_missing_installation(doctor_runs: DoctorRuns) -> None:
+    assert (doctor_runs.results["broken"].returncode, doctor_runs.results["absent"].returncode) == (1, 2)
 
 
-def test_text_output_shows_remedy_below_finding(visits: Visits) -> None:
-    lines = [" ".join(each.split()) for each in visits.results["named"].stdout.splitlines()]
-    at = lines.index("webhook error the API server gets no answer from the webhook")
-    assert lines[at + 1].startswith("→ see kubectl -n freehold logs deployment/freehold-webhook")
+def test_text_output_shows_remedy_below_finding(doctor_runs: DoctorRuns) -> None:
+    lines = [" ".join(each.split()) for each in doctor_runs.results["named"].stdout.splitlines()]
+    index = lines.index("webhook error the API server gets no answer from the webhook")
+    assert lines[index + 1].startswith("→ see kubectl -n freehold logs deployment/freehold-webhook")
 
 
-def test_no_secret_is_printed(visits: Visits) -> None:
-    printed = "".join(each.stdout + each.stderr for each in visits.results.values())
+def test_no_secret_is_printed(doctor_runs: DoctorRuns) -> None:
+    printed = "".join(each.stdout + each.stderr for each in doctor_runs.results.values())
     assert PASSWORD not in printed
     assert "PRIVATE KEY" not in printed

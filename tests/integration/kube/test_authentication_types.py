@@ -25,7 +25,7 @@ KEY_PAIR = {"authenticationType": "KeyPair", "user": "FREEHOLD", "credentials": 
 CLIENT = {"authenticationType": "OAuthClientCredentials", "oauth": OAUTH}
 WORKLOAD = {"authenticationType": "WorkloadIdentity"}
 
-LEGAL: dict[str, dict[str, Any]] = {
+VALID: dict[str, dict[str, Any]] = {
     "key pair": KEY_PAIR,
     "encrypted key": KEY_PAIR | {"credentials": CREDENTIALS | {"passphraseKey": "passphrase"}},
     "password": KEY_PAIR | {"authenticationType": "UsernamePassword"},
@@ -45,12 +45,12 @@ LEGAL: dict[str, dict[str, Any]] = {
     },
 }
 
-ILLEGAL = {
+INVALID = {
     "no credentials": ({"authenticationType": "KeyPair", "user": "U"}, "must have credentials: name the Secret"),
     "token without Secret": ({"authenticationType": "OAuthToken"}, "must have credentials"),
     "no user": ({"authenticationType": "KeyPair", "credentials": CREDENTIALS}, "must have user: write the login name"),
     "passphrase of a password": (
-        LEGAL["password"] | {"credentials": CREDENTIALS | {"passphraseKey": "p"}},
+        VALID["password"] | {"credentials": CREDENTIALS | {"passphraseKey": "p"}},
         "credentials.passphraseKey goes with authenticationType KeyPair only: remove it",
     ),
     "no client": ({"authenticationType": "OAuthClientCredentials"}, "must have oauth: write clientId"),
@@ -87,7 +87,7 @@ ILLEGAL = {
 GUIDE = Path(__file__).parents[3] / "docs/guides/authentication.md"
 
 
-async def create(kube: KubeClient, spec: dict[str, Any]) -> None:
+async def dry_run_provider_config(kube: KubeClient, spec: dict[str, Any]) -> None:
     path = PROVIDER_CONFIG.path
     manifest = {
         "apiVersion": path.api_version,
@@ -98,21 +98,21 @@ async def create(kube: KubeClient, spec: dict[str, Any]) -> None:
     await kube.create(path, manifest, "default", dry_run=True)
 
 
-@pytest.mark.parametrize("spec", LEGAL.values(), ids=LEGAL)
+@pytest.mark.parametrize("spec", VALID.values(), ids=VALID)
 async def test_each_type_is_accepted_with_its_fields(kube: KubeClient, spec: dict[str, Any]) -> None:
-    await create(kube, spec)
+    await dry_run_provider_config(kube, spec)
 
 
-@pytest.mark.parametrize(("spec", "message"), ILLEGAL.values(), ids=ILLEGAL)
+@pytest.mark.parametrize(("spec", "message"), INVALID.values(), ids=INVALID)
 async def test_missing_or_extra_field_is_rejected_by_name(kube: KubeClient, spec: dict[str, Any], message: str) -> None:
-    with pytest.raises(Invalid) as refusal:
-        await create(kube, spec)
+    with pytest.raises(Invalid) as error:
+        await dry_run_provider_config(kube, spec)
 
-    assert message in str(refusal.value)
+    assert message in str(error.value)
 
 
 async def test_manifests_in_guide_are_accepted(kube: KubeClient) -> None:
     manifests = [yaml.safe_load(each) for each in re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)]
     assert manifests
     for manifest in manifests:
-        await create(kube, manifest["spec"])
+        await dry_run_provider_config(kube, manifest["spec"])

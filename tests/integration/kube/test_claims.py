@@ -26,15 +26,15 @@ def holder(namespace: str) -> Holder:
 async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube)
     identity = Identity(f"R.{namespace}", "TABLE", Name(("D", "S", "orders")))
-    held = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
-    assert isinstance(held, Acquired)
+    acquired = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
+    assert isinstance(acquired, Acquired)
     now = datetime(2026, 11, 30, tzinfo=UTC)
-    evidence = OwnershipProof(how="adopted", created_on=now, role="R", time=now)
-    await store.replace(held.claim, held.claim.spec.model_copy(update={"evidence": evidence}))
+    proof = OwnershipProof(how="adopted", created_on=now, role="R", time=now)
+    await store.replace(acquired.claim, acquired.claim.spec.model_copy(update={"evidence": proof}))
     heading, row = control_plane.kubectl("get", "cl", identity.hash).stdout.splitlines()
     assert heading.split() == ["NAME", "KIND", "OWNER", "ACCOUNT", "FQN", "EVIDENCE", "AGE"]
-    shown = [identity.hash, "Table", f"{namespace}/orders", "ACME.PROD", '"D"."S"."orders"', "adopted"]
-    assert row.split()[:6] == shown
+    expected = [identity.hash, "Table", f"{namespace}/orders", "ACME.PROD", '"D"."S"."orders"', "adopted"]
+    assert row.split()[:6] == expected
 
 
 @pytest.mark.parametrize(
@@ -61,9 +61,9 @@ async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> 
     one, other = (Identity(f"R.{namespace}", "X", Name((name,))) for name in ("A", "B"))
     outcome = await acquire_all(store, [new_claim(one, "ACME.PROD", holder(namespace))])
     assert isinstance(outcome, tuple)
-    (held,) = outcome
-    moved = held.claim.spec.model_copy(
+    (acquired,) = outcome
+    moved = acquired.claim.spec.model_copy(
         update={"identity": new_claim(other, "ACME.PROD", holder(namespace)).spec.identity}
     )
     with pytest.raises(errors.ApiError, match="identity can't be changed"):
-        await store.replace(held.claim, moved)
+        await store.replace(acquired.claim, moved)

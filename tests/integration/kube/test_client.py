@@ -56,12 +56,12 @@ async def test_dry_run_creates_nothing(kube: KubeClient, namespace: str) -> None
 
 
 async def test_delete_honors_uid_and_resource_version_preconditions(kube: KubeClient, namespace: str) -> None:
-    made = await kube.create(SECRETS, secret("a"), namespace)
+    created = await kube.create(SECRETS, secret("a"), namespace)
     with pytest.raises(errors.Conflict):
         await kube.delete(SECRETS, "a", namespace, uid="somebody-else")
     with pytest.raises(errors.Conflict):
         await kube.delete(SECRETS, "a", namespace, resource_version="1")
-    await kube.delete(SECRETS, "a", namespace, uid=made.uid, resource_version=made.resource_version)
+    await kube.delete(SECRETS, "a", namespace, uid=created.uid, resource_version=created.resource_version)
     with pytest.raises(errors.NotFound):
         await kube.delete(SECRETS, "a", namespace)
 
@@ -82,9 +82,9 @@ async def test_validation_error_names_field(kube: KubeClient, namespace: str) ->
 
 async def test_missing_permission_raises_forbidden(namespace: str, control_plane: ControlPlane) -> None:
     control_plane.kubectl("create", "serviceaccount", "nobody", "-n", namespace)
-    async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for(namespace, "nobody")) as nobody:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for(namespace, "nobody")) as unprivileged:
         with pytest.raises(errors.Forbidden, match="nobody"):
-            await nobody.get(SECRETS, "a", namespace)
+            await unprivileged.get(SECRETS, "a", namespace)
 
 
 async def test_rejected_token_is_reloaded_from_file(
@@ -106,8 +106,8 @@ async def test_rejected_token_is_reloaded_from_file(
 
 
 async def test_status_apply_removes_omitted_fields_and_keeps_spec(kube: KubeClient, namespace: str) -> None:
-    made = await kube.create(WAREHOUSES, warehouse("w"), namespace)
-    head = {"apiVersion": made.raw["apiVersion"], "kind": made.kind}
+    created = await kube.create(WAREHOUSES, warehouse("w"), namespace)
+    head = {"apiVersion": created.raw["apiVersion"], "kind": created.kind}
     for status, expected in (
         ({"observedGeneration": 1, "account": "O.A"}, {"observedGeneration": 1, "account": "O.A"}),
         ({"observedGeneration": 1}, {"observedGeneration": 1}),
@@ -116,7 +116,7 @@ async def test_status_apply_removes_omitted_fields_and_keeps_spec(kube: KubeClie
             WAREHOUSES, "w", namespace, {**head, "status": status}, field_manager="me", subresource="status"
         )
         assert applied.status == expected
-    assert applied.generation == made.generation
+    assert applied.generation == created.generation
     patch = {"metadata": {"finalizers": ["freehold.dev/test"]}}
     assert (await kube.patch(WAREHOUSES, "w", namespace, patch)).finalizers == ("freehold.dev/test",)
     await kube.delete(WAREHOUSES, "w", namespace)
@@ -169,7 +169,7 @@ def test_watch_closed_just_before_shutdown_leaks_no_socket(control_plane: Contro
     before = control_plane.api.request("GET", secrets).json()["metadata"]["resourceVersion"]
     control_plane.api.request("POST", secrets, secret("a"))
 
-    async def give_up() -> None:
+    async def open_and_close_watch() -> None:
         async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:
             events = kube.watch(SECRETS, namespace, resource_version=before)
             await anext(events)
@@ -179,6 +179,6 @@ def test_watch_closed_just_before_shutdown_leaks_no_socket(control_plane: Contro
     with warnings.catch_warnings(record=True, action="always", category=ResourceWarning) as unclosed:
         # Repeat, because closing races with the server's response.
         for _ in range(20):
-            asyncio.run(give_up())
+            asyncio.run(open_and_close_watch())
         gc.collect()
     assert not unclosed

@@ -6,16 +6,16 @@ import pytest
 
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
-from tests.integration.kube.test_authentication_types import KEY_PAIR, create
+from tests.integration.kube.test_authentication_types import KEY_PAIR, dry_run_provider_config
 
-SENSIBLE = [
+VALID = [
     {"resyncInterval": "10s", "deepResyncInterval": "1m"},
     {"resyncInterval": "24h", "deepResyncInterval": "168h"},
     {"resyncInterval": "1440m", "deepResyncInterval": "604800s"},
     {"budget": {"perController": {"rate": 1, "burst": 1}, "perAccount": {"rate": 10_000, "burst": 10_000}}},
 ]
 
-SENSELESS = [
+INVALID = [
     ({"resyncInterval": "9s"}, "resyncInterval must be from 10s to 24h"),
     ({"resyncInterval": "25h"}, "resyncInterval must be from 10s to 24h"),
     ({"deepResyncInterval": "59s"}, "deepResyncInterval must be from 1m to 168h"),
@@ -26,14 +26,14 @@ SENSELESS = [
 ]
 
 
-@pytest.mark.parametrize("spec", SENSIBLE, ids=str)
+@pytest.mark.parametrize("spec", VALID, ids=str)
 async def test_values_in_range_are_accepted(kube: KubeClient, spec: dict[str, object]) -> None:
-    await create(kube, KEY_PAIR | spec)
+    await dry_run_provider_config(kube, KEY_PAIR | spec)
 
 
-@pytest.mark.parametrize(("spec", "message"), SENSELESS, ids=str)
+@pytest.mark.parametrize(("spec", "message"), INVALID, ids=str)
 async def test_invalid_values_are_rejected_with_message(
     kube: KubeClient, spec: dict[str, object], message: str
 ) -> None:
     with pytest.raises(Invalid, match=message):
-        await create(kube, KEY_PAIR | spec)
+        await dry_run_provider_config(kube, KEY_PAIR | spec)

@@ -10,7 +10,7 @@ import aiohttp
 from freehold.health import Endpoints, serve_health
 from freehold.kube.client import KubeClient
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_devstack.ports import free_ports
 
 
@@ -25,7 +25,7 @@ async def test_metrics_require_authorization_and_probes_do_not(
     for name in ("prometheus", "stranger"):
         kubectl("create", "serviceaccount", name, "-n", namespace)
         tokens[name] = kubectl("create", "token", name, "-n", namespace).stdout.strip()
-    authority = Authority()
+    authority = LocalCA()
     authority.issue("metrics", names=["127.0.0.1"]).write(tmp_path, "tls")
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
     probes, metrics = free_ports(2)

@@ -20,27 +20,27 @@ DEADLINE = 30.0
 
 
 async def test_events_and_series_are_accepted(kube: KubeClient, namespace: str) -> None:
-    about = await kube.create(SECRETS, {"metadata": {"name": "s"}}, namespace)
+    regarding = await kube.create(SECRETS, {"metadata": {"name": "s"}}, namespace)
     now = [datetime.now(UTC)]
     recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=lambda: now[0])
     writing = asyncio.create_task(recorder.run())
     for _ in range(3):
-        recorder.record(about, "Warning", "Failed", "x" * 5000)
+        recorder.record(regarding, "Warning", "Failed", "x" * 5000)
         now[0] += timedelta(minutes=3)
     await recorder.flush(timedelta(seconds=10))
     writing.cancel()
     events = await kube.list_all(EVENTS, namespace)
     assert [(each.raw["reason"], each.raw["series"]["count"]) for each in events] == [("Failed", 3)]
-    assert events[0].raw["regarding"]["uid"] == about.uid
+    assert events[0].raw["regarding"]["uid"] == regarding.uid
 
 
 async def test_lease_is_recreated_on_renew_and_deleted_on_release(kube: KubeClient, namespace: str) -> None:
-    mine = lease.Lease(kube, namespace, "member", "a", timedelta(seconds=15))
-    await mine.renew()
+    own_lease = lease.Lease(kube, namespace, "member", "a", timedelta(seconds=15))
+    await own_lease.renew()
     await kube.delete(LEASES, "member", namespace)
-    await mine.renew()
-    assert (await kube.get(LEASES, "member", namespace)).resource_version == mine.renewed_version
-    await mine.release()
+    await own_lease.renew()
+    assert (await kube.get(LEASES, "member", namespace)).resource_version == own_lease.renewed_version
+    await own_lease.release()
     with pytest.raises(NotFound):
         await kube.get(LEASES, "member", namespace)
 
@@ -75,8 +75,8 @@ async def test_named_secret_is_watched_once_access_is_granted(
         await until(lambda: reflector.failure is not None, DEADLINE)
         assert reflector.failure is not None
         assert reflector.failure.status == 403
-        rights = ("--verb=get,list,watch", "--resource=secrets", "--resource-name=mine")
-        control_plane.kubectl("create", "role", "reader", "-n", namespace, *rights)
+        permissions = ("--verb=get,list,watch", "--resource=secrets", "--resource-name=mine")
+        control_plane.kubectl("create", "role", "reader", "-n", namespace, *permissions)
         account = f"--serviceaccount={namespace}:reader"
         control_plane.kubectl("create", "rolebinding", "reader", "-n", namespace, "--role=reader", account)
         await until(lambda: reflector.failure is None, DEADLINE)

@@ -37,7 +37,7 @@ def _directory(**options: Any) -> dict[str, Any]:
     return {"directory": {"enable": True, **options}}
 
 
-LEGAL = [
+VALID = [
     ("NetworkRule", _rule("IPV4", "POSTGRES_EGRESS")),
     ("NetworkRule", _rule("AWSVPCEID", "SNOWFLAKE_MANAGED_STORAGE_VOLUME")),
     ("NetworkRule", _rule("GCPPSCID", "INGRESS") | {"valueList": ["{31:8.8.8.0/24,172.16.0.0/12}"]}),
@@ -59,7 +59,7 @@ LEGAL = [
     ("StorageIntegrationAWS", {"storageProvider": "S3CHINA", "storageAllowedLocations": ["s3china://b/p q/"]}),
 ]
 
-ILLEGAL = [
+INVALID = [
     ("ExternalStage", {"url": "gcs://b/", "awsAccessPointArn": ACCESS_POINT}, "needs a url at Amazon S3"),
     ("ExternalStage", {"url": "s3compat://b/", "endpoint": "e"} | _directory(awsSnsTopic=TOPIC), "at Amazon S3"),
     ("NetworkRule", _rule("IPV4", "EGRESS"), "type IPV4 has mode INGRESS or POSTGRES_INGRESS or POSTGRES_EGRESS"),
@@ -123,16 +123,16 @@ async def _create(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
     await kube.create(path, manifest, "default", dry_run=True)
 
 
-@pytest.mark.parametrize(("kind", "fields"), LEGAL, ids=str)
+@pytest.mark.parametrize(("kind", "fields"), VALID, ids=str)
 async def test_valid_combination_is_accepted(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
     await _create(kube, kind, fields)
 
 
-@pytest.mark.parametrize(("kind", "fields", "message"), ILLEGAL, ids=str)
+@pytest.mark.parametrize(("kind", "fields", "message"), INVALID, ids=str)
 async def test_invalid_combination_is_rejected_with_message(
     kube: KubeClient, kind: str, fields: dict[str, Any], message: str
 ) -> None:
-    with pytest.raises(Invalid) as refusal:
+    with pytest.raises(Invalid) as error:
         await _create(kube, kind, fields)
 
-    assert message in str(refusal.value)
+    assert message in str(error.value)

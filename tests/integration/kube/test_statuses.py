@@ -28,24 +28,24 @@ VALUES: dict[type, Any] = {
 }
 
 
-def filled(model: type[Model]) -> dict[str, Any]:
+def sample_values(model: type[Model]) -> dict[str, Any]:
     """Return a sample value for every field of a model, recursively."""
     return {info.alias or name: _value(info.annotation) for name, info in model.model_fields.items()}
 
 
 def _value(annotation: Any) -> Any:
-    inside = [each for each in get_args(annotation) if each is not type(None)]
+    arguments = [each for each in get_args(annotation) if each is not type(None)]
     if annotation in VALUES:
         return VALUES[annotation]
     if get_origin(annotation) is Literal:
-        return inside[0]
+        return arguments[0]
     if get_origin(annotation) is list:
-        return [_value(inside[0])]
+        return [_value(arguments[0])]
     if get_origin(annotation) is dict:
-        return {"key": _value(inside[1])}
+        return {"key": _value(arguments[1])}
     if isinstance(annotation, type) and (model := nested_model(annotation)):
-        return filled(model)
-    return _value(inside[0])
+        return sample_values(model)
+    return _value(arguments[0])
 
 
 @pytest.mark.parametrize("resource", [each for each in RESOURCES if each.status], ids=lambda each: each.kind)
@@ -54,13 +54,13 @@ async def test_every_status_field_round_trips(kube: KubeClient, namespace: str, 
     assert model is not None
     assert issubclass(model, Status)
     manifest = yaml.safe_load((SAMPLES / f"{resource.kind.lower()}.yaml").read_text())
-    where = namespace if resource.path.namespaced else None
-    fresh = await kube.create(resource.path, {**manifest, "metadata": {"name": namespace}}, where)
-    assert fresh.status == {"observedGeneration": -1}
-    wanted = model.model_validate(filled(model))
-    await write(kube, resource.path, fresh, wanted, "freehold-test")
-    stored = await kube.get(resource.path, namespace, where)
-    assert stored.status == wanted.model_dump(mode="json", by_alias=True)
-    assert await write(kube, resource.path, stored, wanted, "freehold-test") is stored
+    scope = namespace if resource.path.namespaced else None
+    created = await kube.create(resource.path, {**manifest, "metadata": {"name": namespace}}, scope)
+    assert created.status == {"observedGeneration": -1}
+    desired = model.model_validate(sample_values(model))
+    await write(kube, resource.path, created, desired, "freehold-test")
+    stored = await kube.get(resource.path, namespace, scope)
+    assert stored.status == desired.model_dump(mode="json", by_alias=True)
+    assert await write(kube, resource.path, stored, desired, "freehold-test") is stored
     emptied = await write(kube, resource.path, stored, model(), "freehold-test")
-    assert emptied.status == fresh.status
+    assert emptied.status == created.status

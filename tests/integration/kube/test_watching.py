@@ -21,9 +21,9 @@ from freehold.kube.reflector import Reflector
 from freehold.kube.transport import build_url
 from freehold.metrics import REGISTRY
 from freehold_devstack.controlplane import ControlPlane
-from tests.harness.etcd import Etcd
+from tests.harness.etcd import EtcdClient
 from tests.unit.kube.script import until
-from tests.unit.kube.test_reflector import Seen
+from tests.unit.kube.test_reflector import ReflectorListener
 
 DEADLINE = 90.0
 FLOW_CONTROL = "flowcontrol.apiserver.k8s.io"
@@ -44,13 +44,13 @@ def control_plane() -> Iterator[ControlPlane]:
         yield own
 
 
-class Things:
+class WatchedResource:
     """A per-test custom resource type that an administrator writes and a reflector watches."""
 
     def __init__(self, kube: KubeClient, watcher: KubeClient) -> None:
         self.path = ResourceType(f"g{secrets.token_hex(3)}.example.com", "v1", "things", "Thing", namespaced=False)
         self.watcher = watcher
-        self._kube, self._seen = kube, Seen()
+        self._kube, self._seen = kube, ReflectorListener()
         backoff = Backoff(initial=0.1, maximum=0.5)
         self.reflector = Reflector(watcher, self.path, compressed=True, on_change=self._seen.change, backoff=backoff)
         self.resume()
@@ -62,7 +62,7 @@ class Things:
         self._running.cancel()
         await asyncio.wait([self._running])
 
-    async def define(self) -> None:
+    async def create_crd(self) -> None:
         schema = {"openAPIV3Schema": {"type": "object"}}
         spec = {
             "group": self.path.group,
@@ -79,17 +79,17 @@ class Things:
         metadata = {"name": name, "annotations": {"note": note}}
         return {"apiVersion": self.path.api_version, "kind": self.path.kind, "metadata": metadata}
 
-    async def put(self, name: str, note: str = "", by: KubeClient | None = None) -> None:
-        await (by or self._kube).apply(self.path, name, None, self.body(name, note), field_manager="test")
+    async def put(self, name: str, note: str = "", client: KubeClient | None = None) -> None:
+        await (client or self._kube).apply(self.path, name, None, self.body(name, note), field_manager="test")
 
-    async def change(self) -> tuple[str, ...]:
+    async def make_changes(self) -> tuple[str, ...]:
         """Modify, delete and add an object. Return the expected notifications."""
         await self.put("a", "changed")
         await self._kube.delete(self.path, "b")
         await self.put("c")
         return "modified a", "deleted b", "added c"
 
-    async def told(self, *changes: str) -> None:
+    async def expect_changes(self, *changes: str) -> None:
         """Wait until exactly these changes have been reported, each once."""
         await until(lambda: len(self._seen.changes) >= len(changes), DEADLINE)
         assert sorted(self._seen.changes) == sorted(changes)
@@ -97,43 +97,43 @@ class Things:
 
 
 @pytest.fixture
-async def things(kube: KubeClient, control_plane: ControlPlane) -> AsyncIterator[Things]:
+async def watched(kube: KubeClient, control_plane: ControlPlane) -> AsyncIterator[WatchedResource]:
     """Define the type and create the objects `a` and `b`."""
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for("default", "watcher")) as watcher:
-        things = Things(kube, watcher)
-        await things.define()
+        watched = WatchedResource(kube, watcher)
+        await watched.create_crd()
         for name in "ab":
-            await things.put(name)
-        await things.told("added a", "added b")
-        yield things
-        await things.disconnect()
+            await watched.put(name)
+        await watched.expect_changes("added a", "added b")
+        yield watched
+        await watched.disconnect()
 
 
-async def test_expired_resource_version_triggers_relist(things: Things, kube: KubeClient) -> None:
-    await things.disconnect()
-    version = things.reflector.store["", "b"].resource_version
-    changes = await things.change()
+async def test_expired_resource_version_triggers_relist(watched: WatchedResource, kube: KubeClient) -> None:
+    await watched.disconnect()
+    version = watched.reflector.store["", "b"].resource_version
+    changes = await watched.make_changes()
     # Changing the CRD resets the watch cache. The effect is that of a compaction, but immediate.
     await kube.patch(
-        CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name, None, {"spec": {"names": {"shortNames": ["th"]}}}
+        CUSTOM_RESOURCE_DEFINITIONS, watched.path.crd_name, None, {"spec": {"names": {"shortNames": ["th"]}}}
     )
 
-    async def forgotten() -> bool:
+    async def is_expired() -> bool:
         try:
-            async with aclosing(kube.watch(things.path, resource_version=version)) as events:
+            async with aclosing(kube.watch(watched.path, resource_version=version)) as events:
                 await anext(events, None)
         except (Gone, TooManyRequests) as error:
             return isinstance(error, Gone)
         return False
 
     async with asyncio.timeout(DEADLINE):
-        while not await forgotten():
+        while not await is_expired():
             pass
-    things.resume()
-    await things.told(*changes)
+    watched.resume()
+    await watched.expect_changes(*changes)
 
 
-async def record(kube: KubeClient, namespace: str, names: str) -> None:
+async def create_events(kube: KubeClient, namespace: str, names: str) -> None:
     for name in names:
         await kube.create(UNCACHED, {"metadata": {"name": name}, "involvedObject": {"namespace": namespace}}, namespace)
 
@@ -146,15 +146,15 @@ async def run_until(reflector: Reflector, condition: Callable[[], bool]) -> None
 
 
 async def test_etcd_compaction_loses_no_change(kube: KubeClient, control_plane: ControlPlane, namespace: str) -> None:
-    seen = Seen()
+    seen = ReflectorListener()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=seen.change)
-    await record(kube, namespace, "abc")
+    await create_events(kube, namespace, "abc")
     await run_until(reflector, reflector.synced.is_set)
     seen.changes.clear()
     changed = await kube.patch(UNCACHED, "a", namespace, {"message": "changed"})
     await kube.delete(UNCACHED, "b", namespace)
-    await record(kube, namespace, "d")
-    Etcd(control_plane).compact()
+    await create_events(kube, namespace, "d")
+    EtcdClient(control_plane).compact()
     with pytest.raises(Gone):
         await anext(kube.watch(UNCACHED, namespace, resource_version=changed.resource_version))
     await run_until(reflector, lambda: len(seen.changes) >= 3)
@@ -167,29 +167,29 @@ async def test_list_restarts_when_continue_token_expires(
     def compact_after_first_page(before: Object | None, after: Object | None) -> None:
         if not seen.changes:
             control_plane.kubectl("delete", "events", "a", "b", "-n", namespace)
-            Etcd(control_plane).compact()
+            EtcdClient(control_plane).compact()
         seen.change(before, after)
 
     monkeypatch.setattr("freehold.kube.reflector._PAGE_SIZE", 1)
-    seen = Seen()
+    seen = ReflectorListener()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=compact_after_first_page)
-    await record(kube, namespace, "abc")
+    await create_events(kube, namespace, "abc")
     await run_until(reflector, reflector.synced.is_set)
     # The first list would have continued with `b`.
     assert seen.changes == ["added a", "added c", "deleted a"]
 
 
-async def test_crd_deletion_and_recreation_loses_no_change(things: Things, kube: KubeClient) -> None:
-    await kube.delete(CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name)
-    await things.told("deleted a", "deleted b")
-    await until(lambda: isinstance(things.reflector.failure, NotServed), DEADLINE)
-    await things.define()
-    await things.put("a")
-    await things.told("added a")
+async def test_crd_deletion_and_recreation_loses_no_change(watched: WatchedResource, kube: KubeClient) -> None:
+    await kube.delete(CUSTOM_RESOURCE_DEFINITIONS, watched.path.crd_name)
+    await watched.expect_changes("deleted a", "deleted b")
+    await until(lambda: isinstance(watched.reflector.failure, NotServed), DEADLINE)
+    await watched.create_crd()
+    await watched.put("a")
+    await watched.expect_changes("added a")
 
 
 @asynccontextmanager
-async def seats_taken(control_plane: ControlPlane, path: ResourceType) -> AsyncIterator[None]:
+async def exhaust_concurrency(control_plane: ControlPlane, path: ResourceType) -> AsyncIterator[None]:
     """Exhaust the watcher's concurrency limit with requests that never send their body."""
     server, trust = URL(control_plane.server), ssl.create_default_context(cafile=control_plane.ca)
     token = control_plane.kubectl("create", "token", "watcher", "-n", "default").stdout.strip()
@@ -198,70 +198,74 @@ async def seats_taken(control_plane: ControlPlane, path: ResourceType) -> AsyncI
         "Content-Type: application/json\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n"
     )
     with ExitStack() as connections:
-        answer = b"HTTP/1.1 100"
-        while answer.startswith(b"HTTP/1.1 100"):
+        status_line = b"HTTP/1.1 100"
+        while status_line.startswith(b"HTTP/1.1 100"):
             reader, writer = await asyncio.open_connection(server.host, server.port, ssl=trust)
             connections.callback(writer.close)
             writer.write(head.encode())
-            answer = await asyncio.wait_for(reader.readline(), DEADLINE)
-        assert answer.startswith(b"HTTP/1.1 429")
+            status_line = await asyncio.wait_for(reader.readline(), DEADLINE)
+        assert status_line.startswith(b"HTTP/1.1 429")
         yield
 
 
 async def test_request_throttled_by_priority_and_fairness_is_retried_and_loses_no_change(
-    things: Things, kube: KubeClient, control_plane: ControlPlane
+    watched: WatchedResource, kube: KubeClient, control_plane: ControlPlane
 ) -> None:
-    def refused() -> float:
-        labels = {"method": "PATCH", "resource": things.path.plural, "status": "429"}
+    def throttled_count() -> float:
+        labels = {"method": "PATCH", "resource": watched.path.plural, "status": "429"}
         return REGISTRY.get_sample_value("freehold_kubernetes_requests_total", labels) or 0
 
-    await things.disconnect()
-    changes = await things.change()
+    await watched.disconnect()
+    changes = await watched.make_changes()
     named = {"name": "least-seats"}
     limited = {"nominalConcurrencyShares": 0, "borrowingLimitPercent": 0, "limitResponse": {"type": "Reject"}}
     rule = {
         "subjects": [{"kind": "ServiceAccount", "serviceAccount": {"namespace": "default", "name": "watcher"}}],
-        "resourceRules": [{"verbs": ["*"], "apiGroups": [things.path.group], "resources": ["*"], "clusterScope": True}],
+        "resourceRules": [
+            {"verbs": ["*"], "apiGroups": [watched.path.group], "resources": ["*"], "clusterScope": True}
+        ],
     }
     await kube.create(LEVELS, {"metadata": named, "spec": {"type": "Limited", "limited": limited}})
     await kube.create(FLOWS, {"metadata": named, "spec": {"priorityLevelConfiguration": named, "rules": [rule]}})
-    before = refused()
-    async with seats_taken(control_plane, things.path):
-        writing = asyncio.create_task(things.put("c", by=things.watcher))
-        await until(lambda: refused() > before, DEADLINE)
-        things.resume()
-        await until(lambda: things.reflector.failure is not None, DEADLINE)
-        assert isinstance(things.reflector.failure, TooManyRequests)
-        assert things.reflector.failure.retry_after
+    before = throttled_count()
+    async with exhaust_concurrency(control_plane, watched.path):
+        writing = asyncio.create_task(watched.put("c", client=watched.watcher))
+        await until(lambda: throttled_count() > before, DEADLINE)
+        watched.resume()
+        await until(lambda: watched.reflector.failure is not None, DEADLINE)
+        assert isinstance(watched.reflector.failure, TooManyRequests)
+        assert watched.reflector.failure.retry_after
     await writing
-    await things.told(*changes)
+    await watched.expect_changes(*changes)
 
 
-async def test_api_server_outage_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
+async def test_api_server_outage_loses_no_change(watched: WatchedResource, control_plane: ControlPlane) -> None:
     await asyncio.to_thread(control_plane.stop_apiserver)
-    await until(lambda: things.reflector.failure is not None, DEADLINE)
+    await until(lambda: watched.reflector.failure is not None, DEADLINE)
     # Let other clients reconnect and write before the reflector does.
-    await things.disconnect()
+    await watched.disconnect()
     await asyncio.to_thread(control_plane.start_apiserver)
-    changes = await things.change()
-    things.resume()
-    await things.told(*changes)
-    assert things.reflector.failure is None
+    changes = await watched.make_changes()
+    watched.resume()
+    await watched.expect_changes(*changes)
+    assert watched.reflector.failure is None
 
 
 # This test is last because an API server restart would reload its large objects.
-async def test_watch_terminated_for_slowness_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
+async def test_watch_terminated_for_slowness_loses_no_change(
+    watched: WatchedResource, control_plane: ControlPlane
+) -> None:
     async def flood() -> list[str]:
         names: list[str] = []
-        ended = f'apiserver_terminated_watchers_total{{group="{things.path.group}"'
+        terminated_metric = f'apiserver_terminated_watchers_total{{group="{watched.path.group}"'
         async with asyncio.timeout(DEADLINE), KubeClient.from_kubeconfig(control_plane.kubeconfig) as writer:
-            while not names or ended not in control_plane.api.request("GET", "/metrics").data.decode():
+            while not names or terminated_metric not in control_plane.api.request("GET", "/metrics").data.decode():
                 for _ in range(60):
                     names.append(f"large-{len(names)}")
-                    await writer.create(things.path, things.body(names[-1], "x" * 200_000))
+                    await writer.create(watched.path, watched.body(names[-1], "x" * 200_000))
         return names
 
-    with ThreadPoolExecutor() as beside:
+    with ThreadPoolExecutor() as pool:
         # This blocks the reflector's event loop.
-        written = beside.submit(asyncio.run, flood()).result()
-    await things.told(*(f"added {name}" for name in written))
+        written = pool.submit(asyncio.run, flood()).result()
+    await watched.expect_changes(*(f"added {name}" for name in written))

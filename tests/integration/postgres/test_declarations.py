@@ -73,21 +73,21 @@ SPECS: Mapping[str, dict[str, Any]] = {
 
 WORKER = secrets.token_hex(4)
 
-GONE = object()
+REMOVE = object()
 """Sentinel value that removes a field."""
 
 RESTORE = ("bootstrapFrom",)
 FIRST = ("databases", 0)
 SECOND = ("databases", 1)
 
-REFUSED: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
+INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "another provisioner": (CLASS, ("provisioner",), "stackgres", "Unsupported value"),
-    "CloudNativePG without its block": (CLASS, ("cnpg",), GONE, "needs cnpg"),
-    "poolers that aren't set up": (CLASS, ("cnpg", "connectionPooler"), GONE, "needs cnpg.connectionPooler"),
+    "CloudNativePG without its block": (CLASS, ("cnpg",), REMOVE, "needs cnpg"),
+    "poolers that aren't set up": (CLASS, ("cnpg", "connectionPooler"), REMOVE, "needs cnpg.connectionPooler"),
     "backups that go nowhere": (CLASS, ("cnpg", "backup"), {}, "needs cnpg.backup.volumeSnapshot or"),
-    "backups at no time": (CLASS, ("config", "backup", "schedule"), GONE, "backup.schedule is needed"),
+    "backups at no time": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is needed"),
     "a schedule with seconds": (CLASS, ("config", "backup", "schedule"), "0 0 2 * * *", "should match"),
-    "metrics of no pooler": (CLASS, ("config", "connectionPooler"), GONE, "nothing to scrape"),
+    "metrics of no pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "nothing to scrape"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
     "certificates of others": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
@@ -103,12 +103,12 @@ REFUSED: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "tag latest": (CLUSTER, ("postgresImage",), "postgres:latest", "can't have the tag latest"),
     "an image of another major": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "another major version"),
     "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "set exactly one of"),
-    "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), GONE, "set exactly one of"),
+    "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "set exactly one of"),
     "a copy as of then": (
         CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "copied as it is"
     ),
     "a snapshot taken further without a log": (
-        CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), GONE, "needs volumeSnapshot.walArchive"
+        CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), REMOVE, "needs volumeSnapshot.walArchive"
     ),
     "a transaction in object storage": (
         CLUSTER,
@@ -116,7 +116,7 @@ REFUSED: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
         {"objectStorage": {"serverName": "old"}, "recoveryTarget": {"type": "xid", "value": "7"}},
         "type time or lsn with objectStorage",
     ),
-    "a target without value": (CLUSTER, (*RESTORE, "recoveryTarget", "value"), GONE, "needs a value"),
+    "a target without value": (CLUSTER, (*RESTORE, "recoveryTarget", "value"), REMOVE, "needs a value"),
     "a value for immediate": (CLUSTER, (*RESTORE, "recoveryTarget", "type"), "immediate", "takes none"),
     "a time without zone": (
         CLUSTER, (*RESTORE, "recoveryTarget", "value"), "2026-09-30T02:15:00", "must be a time as in"
@@ -148,25 +148,25 @@ REFUSED: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     ),
 }  # fmt: skip
 
-CHANGED: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
+UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "what clusters may override": (CLASS, ("config", "instances"), 2, "config can't be changed"),
     "how clusters are run": (CLASS, ("cnpg", "primaryUpdateMethod"), "restart", ""),
     "a setting of poolers": (CLASS, ("cnpg", "connectionPooler", "config"), {"max_client_conn": "500"}, ""),
     "another class": (CLUSTER, ("class",), "other", "class can't be changed"),
     "more storage": (CLUSTER, ("storage",), "0.2Ti", ""),
     "less storage": (CLUSTER, ("storage",), "99Gi", "storage can't shrink"),
-    "storage taken out": (CLUSTER, ("storage",), GONE, "storage can't shrink"),
+    "storage taken out": (CLUSTER, ("storage",), REMOVE, "storage can't shrink"),
     "a smaller volume for the log": (CLUSTER, ("walStorage",), "19Gi", "walStorage can't shrink"),
-    "no volume for the log": (CLUSTER, ("walStorage",), GONE, "walStorage can't shrink"),
+    "no volume for the log": (CLUSTER, ("walStorage",), REMOVE, "walStorage can't shrink"),
     "a newer major version": (CLUSTER, ("postgresVersion",), "18", ""),
     "an older minor version": (CLUSTER, ("postgresVersion",), "17.1", ""),
     "an older major version": (CLUSTER, ("postgresVersion",), "16", "can't go back"),
-    "no version": (CLUSTER, ("postgresVersion",), GONE, "can't be taken out again"),
+    "no version": (CLUSTER, ("postgresVersion",), REMOVE, "can't be taken out again"),
     "another source": (
         CLUSTER, (*RESTORE, "volumeSnapshot", "storage"), "other", "bootstrapFrom can't be changed"
     ),
-    "no source": (CLUSTER, RESTORE, GONE, "bootstrapFrom can't be added or removed"),
-    "no password": (CLUSTER, ("passwordConfig",), GONE, "passwordConfig can't be added or removed"),
+    "no source": (CLUSTER, RESTORE, REMOVE, "bootstrapFrom can't be added or removed"),
+    "no password": (CLUSTER, ("passwordConfig",), REMOVE, "passwordConfig can't be added or removed"),
     "what becomes of it in the end": (CLUSTER, ("clusterDeletionPolicy",), "Delete", ""),
     "another cluster": (DATABASE, ("clusterRef", "name"), "other", "clusterRef can't be changed"),
     "an encoding later": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding can't be added or removed"),
@@ -184,7 +184,7 @@ def _spec(kind: str, path: tuple[Any, ...], value: Any) -> dict[str, Any]:
     node: Any = spec
     for step in path[:-1]:
         node = node[step]
-    if value is GONE:
+    if value is REMOVE:
         del node[path[-1]]
     elif path:
         node[path[-1]] = value
@@ -196,66 +196,70 @@ def _manifest(kind: str, name: str, spec: Mapping[str, Any]) -> str:
     return orjson.dumps({"apiVersion": api, "kind": kind, "metadata": {"name": name}, "spec": spec}).decode()
 
 
-def _name(at: int) -> str:
+def _name(index: int) -> str:
     """Return a case's resource name. It is unique per worker, because classes are cluster-scoped."""
-    return f"case-{WORKER}-{at}"
+    return f"case-{WORKER}-{index}"
 
 
-def _said(cluster: ControlPlane, verb: str, namespace: str, manifests: Iterable[str]) -> str:
+def _dry_run_errors(cluster: ControlPlane, verb: str, namespace: str, manifests: Iterable[str]) -> str:
     """Return kubectl's errors from a server-side dry run, or an empty string if all manifests are accepted."""
     arguments = (verb, "--dry-run=server", "-n", namespace, "-f", "-")
     return cluster.kubectl(*arguments, input="\n---\n".join(manifests), check=False).stderr
 
 
-def _said_of(said: str, name: str) -> str:
+def _errors_for(errors: str, name: str) -> str:
     """Return the part of kubectl's error output that is about one resource."""
-    return "".join(each for each in re.split(r"\n(?=The |Error )", said) if f'"{name}"' in each)
+    return "".join(each for each in re.split(r"\n(?=The |Error )", errors) if f'"{name}"' in each)
 
 
 @pytest.fixture(scope="module")
-def refusals(control_plane: ControlPlane) -> str:
+def create_errors(control_plane: ControlPlane) -> str:
     """Return the errors for all invalid specs."""
-    bad = [(kind, _name(at), _spec(kind, path, value)) for at, (kind, path, value, _) in enumerate(REFUSED.values())]
-    return _said(control_plane, "create", "default", [_manifest(*each) for each in bad])
+    bad = [
+        (kind, _name(index), _spec(kind, path, value)) for index, (kind, path, value, _) in enumerate(INVALID.values())
+    ]
+    return _dry_run_errors(control_plane, "create", "default", [_manifest(*each) for each in bad])
 
 
 @pytest.fixture(scope="module")
-def changes(control_plane: ControlPlane) -> Iterator[str]:
+def update_errors(control_plane: ControlPlane) -> Iterator[str]:
     """Return the errors for all updates of existing resources."""
-    where = f"changes-{secrets.token_hex(4)}"
-    named = [(kind, _name(at), _spec(kind, path, value)) for at, (kind, path, value, _) in enumerate(CHANGED.values())]
+    namespace_name = f"changes-{secrets.token_hex(4)}"
+    named = [
+        (kind, _name(index), _spec(kind, path, value)) for index, (kind, path, value, _) in enumerate(UPDATES.values())
+    ]
     good = [_manifest(kind, name, SPECS[kind]) for kind, name, _ in named]
-    control_plane.kubectl("create", "namespace", where)
-    control_plane.kubectl("create", "-n", where, "-f", "-", input="\n---\n".join(good))
-    yield _said(control_plane, "replace", where, [_manifest(*each) for each in named])
-    control_plane.kubectl("delete", "namespace", where, "--wait=false")
+    control_plane.kubectl("create", "namespace", namespace_name)
+    control_plane.kubectl("create", "-n", namespace_name, "-f", "-", input="\n---\n".join(good))
+    yield _dry_run_errors(control_plane, "replace", namespace_name, [_manifest(*each) for each in named])
+    control_plane.kubectl("delete", "namespace", namespace_name, "--wait=false")
     classes = [name for kind, name, _ in named if kind == CLASS]
     control_plane.kubectl("delete", "postgresclusterclass", *classes, "--wait=false")
 
 
-@pytest.mark.parametrize("case", REFUSED)
-def test_invalid_spec_is_rejected(refusals: str, case: str) -> None:
-    assert REFUSED[case][-1] in _said_of(refusals, _name(list(REFUSED).index(case)))
+@pytest.mark.parametrize("case", INVALID)
+def test_invalid_spec_is_rejected(create_errors: str, case: str) -> None:
+    assert INVALID[case][-1] in _errors_for(create_errors, _name(list(INVALID).index(case)))
 
 
-@pytest.mark.parametrize("case", CHANGED)
-def test_update_is_accepted_or_rejected(changes: str, case: str) -> None:
-    said, why = _said_of(changes, _name(list(CHANGED).index(case))), CHANGED[case][-1]
-    assert why in said if why else said == ""
+@pytest.mark.parametrize("case", UPDATES)
+def test_update_is_accepted_or_rejected(update_errors: str, case: str) -> None:
+    errors, expected = _errors_for(update_errors, _name(list(UPDATES).index(case))), UPDATES[case][-1]
+    assert expected in errors if expected else errors == ""
 
 
 def test_bootstrap_source_cannot_be_added_to_existing_cluster(control_plane: ControlPlane, namespace: str) -> None:
-    manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, GONE))
+    manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, REMOVE))
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest)
-    said = _said(control_plane, "replace", namespace, [_manifest(CLUSTER, "orders", SPECS[CLUSTER])])
-    assert "bootstrapFrom can't be added or removed" in said
+    errors = _dry_run_errors(control_plane, "replace", namespace, [_manifest(CLUSTER, "orders", SPECS[CLUSTER])])
+    assert "bootstrapFrom can't be added or removed" in errors
 
 
 @pytest.mark.parametrize("kind", [CLUSTER, DATABASE])
 def test_resource_names_must_be_usable_for_child_objects(control_plane: ControlPlane, kind: str) -> None:
-    said = _said(control_plane, "create", "default", [_manifest(kind, name, SPECS[kind]) for name in NAMES])
-    refused = {name for name in NAMES if "metadata.name must have at most 50 characters" in _said_of(said, name)}
-    assert refused == {name for name, taken in NAMES.items() if not taken}
+    errors = _dry_run_errors(control_plane, "create", "default", [_manifest(kind, name, SPECS[kind]) for name in NAMES])
+    rejected = {name for name in NAMES if "metadata.name must have at most 50 characters" in _errors_for(errors, name)}
+    assert rejected == {name for name, valid in NAMES.items() if not valid}
 
 
 def test_kubectl_explains_fields(control_plane: ControlPlane) -> None:
@@ -269,6 +273,6 @@ def test_postgres_category_lists_clusters_and_databases(control_plane: ControlPl
     manifests = [_manifest(kind, "orders", SPECS[kind]) for kind in (CLUSTER, DATABASE)]
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input="\n---\n".join(manifests))
     listed = control_plane.kubectl("get", "postgres", "-n", namespace).stdout
-    heads = [line.split() for line in listed.splitlines() if line.startswith("NAME")]
-    assert ["NAME", "READY", "CLASS", "PHASE", "INSTANCES", "UP", "PRIMARY", "REASON", "AGE"] in heads
-    assert ["NAME", "READY", "CLUSTER", "PHASE", "REASON", "AGE"] in heads
+    headers = [line.split() for line in listed.splitlines() if line.startswith("NAME")]
+    assert ["NAME", "READY", "CLASS", "PHASE", "INSTANCES", "UP", "PRIMARY", "REASON", "AGE"] in headers
+    assert ["NAME", "READY", "CLUSTER", "PHASE", "REASON", "AGE"] in headers

@@ -20,7 +20,7 @@ async def test_databases_of_cluster_are_listed_with_or_without_field_selector(
 ) -> None:
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:
         guest = (await kube.create(NAMESPACES, {"metadata": {"name": f"{namespace}-guest"}})).name
-        for where, name, reference in (
+        for target_namespace, name, reference in (
             (namespace, "beside", {"name": "orders"}),
             (namespace, "explicit", {"name": "orders", "namespace": namespace}),
             (guest, "guest", {"name": "orders", "namespace": namespace}),
@@ -29,16 +29,16 @@ async def test_databases_of_cluster_are_listed_with_or_without_field_selector(
         ):
             head = {"apiVersion": DATABASES.api_version, "kind": DATABASES.kind, "metadata": {"name": name}}
             spec = {"clusterRef": reference, "databases": [{"name": name}]}
-            await kube.create(DATABASES, {**head, "spec": spec}, where)
+            await kube.create(DATABASES, {**head, "spec": spec}, target_namespace)
         read, real = set[str](), kube.list_all
 
-        async def listing(*place: Any, field_selector: str = "") -> Sequence[Object]:
+        async def listing(*args: Any, field_selector: str = "") -> Sequence[Object]:
             fields = field_selector if selectable else field_selector.replace("clusterRef", "unknown")
-            listed = await real(*place, field_selector=fields)
+            listed = await real(*args, field_selector=fields)
             read.update(each.name for each in listed)
             return listed
 
         monkeypatch.setattr(kube, "list_all", listing)
-        found = await list_cluster_databases(kube, Key(CLUSTERS.kind, namespace, "orders"))
-    assert sorted(each.name for each in found) == ["beside", "explicit", "guest"]
-    assert (read == {each.name for each in found}) == selectable
+        databases = await list_cluster_databases(kube, Key(CLUSTERS.kind, namespace, "orders"))
+    assert sorted(each.name for each in databases) == ["beside", "explicit", "guest"]
+    assert (read == {each.name for each in databases}) == selectable

@@ -10,7 +10,7 @@ from pathlib import Path
 from freehold.kube.objects import CONFIG_MAPS, SECRETS
 from freehold_controllers.postgres.routing import LABEL_SELECTORS
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 
 LISTENER = """
 import asyncio, sys
@@ -33,16 +33,20 @@ asyncio.run(watching.Watching(router, [namespace]).run(list))
 """Script that prints watch events. It runs in a subprocess because kopf's thread outlives a test."""
 
 
-def heard_until(expected: set[str], control_plane: ControlPlane, folder: Path, namespace: str, *known: str) -> set[str]:
+def collect_events(
+    expected: set[str], control_plane: ControlPlane, folder: Path, namespace: str, *known: str
+) -> set[str]:
     """Run the listener with previously `known` Secrets until it prints `expected`, and return all its events."""
-    heard, environment = folder / "heard", {**os.environ, "KUBECONFIG": str(control_plane.kubeconfig)}
+    events_file, environment = folder / "heard", {**os.environ, "KUBECONFIG": str(control_plane.kubeconfig)}
     command = sys.executable, "-c", LISTENER, namespace, *known
-    with heard.open("w") as output, subprocess.Popen(command, stdout=output, env=environment) as listener:
+    with events_file.open("w") as output, subprocess.Popen(command, stdout=output, env=environment) as listener:
         try:
-            until(lambda: expected <= set(heard.read_text().splitlines()), 120, f"{expected}", heard.read_text)
+            wait_until(
+                lambda: expected <= set(events_file.read_text().splitlines()), 120, f"{expected}", events_file.read_text
+            )
         finally:
             listener.kill()
-    return set(heard.read_text().splitlines())
+    return set(events_file.read_text().splitlines())
 
 
 def test_unlabeled_secrets_and_config_maps_are_not_watched(
@@ -54,8 +58,8 @@ def test_unlabeled_secrets_and_config_maps_are_not_watched(
             control_plane.kubectl("create", *command, name, "-n", namespace)
         control_plane.kubectl("label", path.plural, "foreign", "cnpg.io/reload=true", "-n", namespace)
         control_plane.kubectl("label", path.plural, "ours", *LABEL_SELECTORS[path].split(","), "-n", namespace)
-    heard = heard_until({"Secret ours", "ConfigMap ours"}, control_plane, tmp_path, namespace)
-    assert not {"Secret foreign", "ConfigMap foreign"} & heard
+    events = collect_events({"Secret ours", "ConfigMap ours"}, control_plane, tmp_path, namespace)
+    assert not {"Secret foreign", "ConfigMap foreign"} & events
 
 
 def test_object_missing_from_every_list_page_is_reported_deleted(
@@ -64,5 +68,5 @@ def test_object_missing_from_every_list_page_is_reported_deleted(
     for name in "ac":
         control_plane.kubectl("create", "secret", "generic", name, "-n", namespace)
     control_plane.kubectl("label", "secrets", "a", "c", LABEL_SELECTORS[SECRETS], "-n", namespace)
-    heard = heard_until({"Secret a", "gone Secret b", "Secret c"}, control_plane, tmp_path, namespace, *"abc")
-    assert {each for each in heard if each.startswith("gone Secret")} == {"gone Secret b"}
+    events = collect_events({"Secret a", "gone Secret b", "Secret c"}, control_plane, tmp_path, namespace, *"abc")
+    assert {each for each in events if each.startswith("gone Secret")} == {"gone Secret b"}

@@ -25,11 +25,11 @@ from freehold_controllers.postgres.services import PostgresDependencies
 from freehold_controllers.postgres.sql import PsycopgClient, SqlError, SuperuserLogin
 from freehold_controllers.runtime.partitions import NotActive
 from freehold_controllers.runtime.process import Manager
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_devstack.ports import free_ports
-from tests.harness.postgres import server
-from tests.unit.kube.script import Script, client_of
-from tests.unit.postgres.scenarios.world import World
+from tests.harness.postgres import run_postgres
+from tests.unit.kube.script import Script, client_for
+from tests.unit.postgres.scenarios.world import PostgresWorld
 from tests.unit.runtime.test_process import SETTINGS
 
 SQL = PsycopgClient(fence=lambda: None)
@@ -38,8 +38,8 @@ SQL = PsycopgClient(fence=lambda: None)
 @pytest.fixture(scope="module")
 def login() -> Iterator[SuperuserLogin]:
     """Start a server for this module and return its connection details."""
-    authority, port = Authority(), free_ports(1)[0]
-    with server((port, authority.issue("server", names=["localhost"]))) as postgres:
+    authority, port = LocalCA(), free_ports(1)[0]
+    with run_postgres((port, authority.issue("server", names=["localhost"]))) as postgres:
         postgres.execute("ALTER ROLE postgres PASSWORD 'right'")
         yield SuperuserLogin("localhost", "right", authority.pair.certificate.decode(), port)
 
@@ -53,7 +53,7 @@ async def observe(login: SuperuserLogin) -> dict[str, CatalogObject]:
 
 
 @pytest.mark.parametrize(
-    "other", [{"host": "127.0.0.1"}, {"ca": Authority().pair.certificate.decode()}], ids=["name", "authority"]
+    "other", [{"host": "127.0.0.1"}, {"ca": LocalCA().pair.certificate.decode()}], ids=["name", "authority"]
 )
 async def test_server_with_wrong_certificate_is_rejected(login: SuperuserLogin, other: dict[str, Any]) -> None:
     with pytest.raises(SqlError, match="08001"):
@@ -72,9 +72,9 @@ async def test_server_with_wrong_certificate_is_rejected(login: SuperuserLogin, 
 async def test_connection_error_exposes_only_sqlstate(
     login: SuperuserLogin, other: dict[str, Any], database: str, sqlstate: str | None
 ) -> None:
-    with pytest.raises(SqlError) as refused:
+    with pytest.raises(SqlError) as error:
         await run(replace(login, **other), "SELECT 1", database=database)
-    assert (refused.value.args, refused.value.__cause__) == ((sqlstate,), None)
+    assert (error.value.args, error.value.__cause__) == ((sqlstate,), None)
 
 
 async def test_statements_run_in_one_transaction(login: SuperuserLogin) -> None:
@@ -94,24 +94,24 @@ async def test_recreated_database_has_new_oid(login: SuperuserLogin) -> None:
 
 
 async def test_roles_with_attributes_or_memberships_are_privileged(login: SuperuserLogin) -> None:
-    powers = ("SUPERUSER", "CREATEROLE", "CREATEDB", "REPLICATION", "BYPASSRLS", "IN ROLE pg_read_all_data")
-    await run(login, *(f'CREATE ROLE "{each}" {each}' for each in (*powers, "LOGIN")))
-    found = await observe(login)
-    assert tuple(each for each in (*powers, "LOGIN") if found[each].privileged) == powers
+    attributes = ("SUPERUSER", "CREATEROLE", "CREATEDB", "REPLICATION", "BYPASSRLS", "IN ROLE pg_read_all_data")
+    await run(login, *(f'CREATE ROLE "{each}" {each}' for each in (*attributes, "LOGIN")))
+    observed = await observe(login)
+    assert tuple(each for each in (*attributes, "LOGIN") if observed[each].privileged) == attributes
 
 
 async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> None:
-    found = Catalog(
+    observed = Catalog(
         PrivilegeRow(*each) for each in await SQL.query(login, "postgres", catalogue.build_privileges_query(()))
     )
-    assert found.schema_owner("public") is not None
-    assert (found.has_extension("plpgsql"), found.has_extension("pgcrypto")) == (True, False)
+    assert observed.schema_owner("public") is not None
+    assert (observed.has_extension("plpgsql"), observed.has_extension("pgcrypto")) == (True, False)
 
 
 async def test_catalog_query_ignores_undeclared_schemas(login: SuperuserLogin) -> None:
     await run(login, "CREATE SCHEMA declared", "CREATE SCHEMA flood", "CREATE TABLE flood.t ()")
-    found = await SQL.query(login, "postgres", catalogue.build_privileges_query(["declared"]))
-    assert {PrivilegeRow(*each).schema for each in found} == {"", "public", "declared"}
+    observed = await SQL.query(login, "postgres", catalogue.build_privileges_query(["declared"]))
+    assert {PrivilegeRow(*each).schema for each in observed} == {"", "public", "declared"}
 
 
 async def test_database_settings_of_owner_do_not_affect_superuser_session(login: SuperuserLogin) -> None:
@@ -123,49 +123,49 @@ async def test_database_settings_of_owner_do_not_affect_superuser_session(login:
     assert await SQL.query(login, "trap", query) == [("postgres", "pg_catalog", "off")]
 
 
-async def sweep(login: SuperuserLogin) -> None:
-    await sweep_roles(PrimaryClient(replace(World().services, sql=SQL), login, password_pending=False))
+async def clean_up_roles(login: SuperuserLogin) -> None:
+    await sweep_roles(PrimaryClient(replace(PostgresWorld().services, sql=SQL), login, password_pending=False))
 
 
-async def log_in(login: SuperuserLogin, role: str) -> psycopg.AsyncConnection:
+async def connect_as(login: SuperuserLogin, role: str) -> psycopg.AsyncConnection:
     return await psycopg.AsyncConnection.connect(f"postgresql://{role}:known@localhost:{login.port}/postgres")
 
 
 async def test_role_cleanup_terminates_sessions_opened_with_old_password(login: SuperuserLogin) -> None:
     await run(login, "CREATE ROLE stale LOGIN PASSWORD 'known'")
-    async with await log_in(login, "stale") as early:
-        await sweep(login)
+    async with await connect_as(login, "stale") as connection:
+        await clean_up_roles(login)
         with pytest.raises(psycopg.OperationalError):
-            await early.execute("SELECT 1")
+            await connection.execute("SELECT 1")
 
 
 async def test_uncommitted_password_change_does_not_block_role_cleanup(login: SuperuserLogin) -> None:
     await run(login, "CREATE ROLE staller LOGIN PASSWORD 'known'")
-    async with await log_in(login, "staller") as early:
-        await early.execute("ALTER ROLE staller PASSWORD 'known'")
-        await sweep(login)
+    async with await connect_as(login, "staller") as connection:
+        await connection.execute("ALTER ROLE staller PASSWORD 'known'")
+        await clean_up_roles(login)
         with pytest.raises(psycopg.OperationalError):
-            await early.commit()
+            await connection.commit()
     with pytest.raises(psycopg.OperationalError, match="password authentication failed"):
-        await log_in(login, "staller")
+        await connect_as(login, "staller")
 
 
 async def test_controller_without_lease_writes_to_neither_postgres_nor_kubernetes(
     login: SuperuserLogin, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    api, given = Script(), list[PostgresDependencies]()
+    api, captured = Script(), list[PostgresDependencies]()
 
-    async def pass_without_joining(*_: object) -> None:
-        (services,) = given
+    async def reconcile_without_lease(*_: object) -> None:
+        (services,) = captured
         with tenure.use_fencing_token(tenure.FencingToken(0, 1)):
             with pytest.raises(NotActive):
                 await services.sql.execute(login, "postgres", [keywords("CREATE ROLE fenced")])
             with pytest.raises(NotActive):
                 await services.kube.delete(CNPG_CLUSTERS, "orders", "dbs")
 
-    monkeypatch.setattr(KubeClient, "from_environment", lambda: client_of(api.handle))
-    monkeypatch.setattr(main, "ClusterClassReconciler", given.append)
-    monkeypatch.setattr(Manager, "run", pass_without_joining)
+    monkeypatch.setattr(KubeClient, "from_environment", lambda: client_for(api.handle))
+    monkeypatch.setattr(main, "ClusterClassReconciler", captured.append)
+    monkeypatch.setattr(Manager, "run", reconcile_without_lease)
     await main.serve(SETTINGS, OwnerDetail.NAMESPACE)
     assert api.requests == []
     assert "fenced" not in await observe(login)

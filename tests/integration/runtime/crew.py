@@ -18,16 +18,16 @@ from freehold.kube.client import KubeClient
 from freehold.placement import SHARD_COUNT, ShardAssignment
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import Controller
-from tests.harness.leases import latest, recorded
-from tests.harness.placement import Sighted
+from tests.harness.controllers import ControllerProcess
+from tests.harness.leases import latest_assignment, record_leases
+from tests.harness.placement import LeaseVersion
 
 DEADLINE = 90.0
 
 
-class Member(Controller):
+class ReplicaProcess(ControllerProcess):
     """A controller process started through `hooked.py`.
 
     Attributes:
@@ -40,8 +40,8 @@ class Member(Controller):
         super().__init__(control_plane, "account", folder, f"--identity={name}", *options)
         self.log = folder / f"{name}.log"
         self.name = name
-        (self.cable,) = free_ports(1)
-        self.cut = False
+        (self.proxy_port,) = free_ports(1)
+        self.disconnected = False
         self._skew = skew
 
     @property
@@ -53,79 +53,88 @@ class Member(Controller):
         return self._process.poll()
 
     def kubeconfig(self) -> Path:
-        direct, own = super().kubeconfig().read_text(), self.log.with_suffix(".kubeconfig")
-        own.write_text(direct.replace(self._control_plane.server, f"https://127.0.0.1:{self.cable}"))
-        return own
+        direct, proxied = super().kubeconfig().read_text(), self.log.with_suffix(".kubeconfig")
+        proxied.write_text(direct.replace(self._control_plane.server, f"https://127.0.0.1:{self.proxy_port}"))
+        return proxied
 
-    def send(self, number: signal.Signals) -> None:
+    def send_signal(self, number: signal.Signals) -> None:
         os.kill(self.pid, number)
 
 
-class Crew:
+class ReplicaGroup:
     """A group of replicas, and a thread that proxies their requests and watches their Leases.
 
     Attributes:
         history: All observed Lease states.
     """
 
-    def __init__(self, control_plane: ControlPlane, *members: Member) -> None:
-        self.members = members
-        self.history: list[Sighted] = []
+    def __init__(self, control_plane: ControlPlane, *replicas: ReplicaProcess) -> None:
+        self.replicas = replicas
+        self.history: list[LeaseVersion] = []
         self._control_plane = control_plane
         self._closed = threading.Event()
         self._thread = threading.Thread(target=asyncio.run, args=(self._serve(),), daemon=True)
         self._thread.start()
-        for each in members:
-            each.begin()
+        for each in replicas:
+            each.launch()
 
     @property
     def assignment(self) -> ShardAssignment:
         """The latest shard assignment."""
-        return latest(self.history, "freehold-account")
+        return latest_assignment(self.history, "freehold-account")
 
     def close(self) -> None:
-        for each in self.members:
+        for each in self.replicas:
             each.kill()
         self._closed.set()
         self._thread.join()
 
-    def until(self, condition: Callable[[], object], what: str) -> None:
-        until(lambda: bool(condition()), DEADLINE, what, lambda: "\n".join(m.log.read_text() for m in self.members))
+    def until(self, condition: Callable[[], object], description: str) -> None:
+        wait_until(
+            lambda: bool(condition()),
+            DEADLINE,
+            description,
+            lambda: "\n".join(m.log.read_text() for m in self.replicas),
+        )
 
     def catch_up(self) -> None:
         """Wait until the history is newer than the current time. The watch may be lagging or in backoff."""
         now = time.time()
         self.until(lambda: self.history[-1][0] > now, "the watch to go on")
 
-    def share(self, member: Member) -> int:
+    def shard_count(self, replica: ReplicaProcess) -> int:
         """Return the number of shards assigned to a replica."""
-        return sum(seat.replica.startswith(f"{member.name}_") for seat in self.assignment.owners.values())
+        return sum(owner.replica.startswith(f"{replica.name}_") for owner in self.assignment.owners.values())
 
-    def whole(self) -> None:
+    def restore(self) -> None:
         """Reconnect, resume or restart every replica, and wait until the shards are evenly assigned."""
-        for each in self.members:
-            each.cut = False
-            each.send(signal.SIGCONT) if each.exit_code is None else each.begin()
-        share = SHARD_COUNT // len(self.members)
-        self.until(lambda: all(self.share(each) == share for each in self.members), "equal shares")
+        for each in self.replicas:
+            each.disconnected = False
+            each.send_signal(signal.SIGCONT) if each.exit_code is None else each.launch()
+        per_replica = SHARD_COUNT // len(self.replicas)
+        self.until(lambda: all(self.shard_count(each) == per_replica for each in self.replicas), "equal shares")
 
     async def _serve(self) -> None:
         async with AsyncExitStack() as stack:
             kube = await stack.enter_async_context(KubeClient.from_kubeconfig(self._control_plane.kubeconfig))
-            self.history = await stack.enter_async_context(recorded(kube, NAMESPACE))
-            for each in self.members:
-                stack.callback((await asyncio.start_server(partial(self._relay, each), "127.0.0.1", each.cable)).close)
+            self.history = await stack.enter_async_context(record_leases(kube, NAMESPACE))
+            for each in self.replicas:
+                stack.callback(
+                    (await asyncio.start_server(partial(self._relay, each), "127.0.0.1", each.proxy_port)).close
+                )
             await asyncio.to_thread(self._closed.wait)
 
-    async def _relay(self, member: Member, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
-        async def carry(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
+    async def _relay(
+        self, replica: ReplicaProcess, requests: asyncio.StreamReader, client: asyncio.StreamWriter
+    ) -> None:
+        async def forward(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
             with closing(sink), suppress(OSError):
                 while data := await source.read(2**16):
-                    while member.cut:  # noqa: ASYNC110  # set by another thread
+                    while replica.disconnected:  # noqa: ASYNC110  # set by another thread
                         await asyncio.sleep(0.1)
                     sink.write(data)
 
         address = urlsplit(self._control_plane.server)
         with closing(client), suppress(ConnectionError):
-            answers, server = await asyncio.open_connection(address.hostname, address.port)
-            await asyncio.gather(carry(requests, server), carry(answers, client))
+            responses, server = await asyncio.open_connection(address.hostname, address.port)
+            await asyncio.gather(forward(requests, server), forward(responses, client))

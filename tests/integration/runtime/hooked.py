@@ -30,7 +30,7 @@ from freehold_controllers.runtime.settings import ManagerSettings
 _SEND, _TIME = Executor.send, time.time
 
 
-class Clock:
+class SkewedClock:
     """A wall clock that is off by `skew` seconds."""
 
     def __init__(self, skew: float) -> None:
@@ -46,28 +46,28 @@ class Clock:
         self._skew += 60
 
 
-def _hook(file: Path) -> None:
+def _freeze_if_requested(file: Path) -> None:
     with suppress(FileNotFoundError):
         file.rename(file.with_name(f"frozen-{os.getpid()}"))
         signal.raise_signal(signal.SIGSTOP)
 
 
-def _hooked(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
+def _with_hooks(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
     def require() -> None:
-        _hook(folder / "before")
+        _freeze_if_requested(folder / "before")
         fence()
-        _hook(folder / "after")
+        _freeze_if_requested(folder / "after")
 
     return require
 
 
-def main(folder: Path, clock: Clock) -> None:
+def main(folder: Path, clock: SkewedClock) -> None:
     async def send(
-        traffic: Executor, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any
+        executor: Executor, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any
     ) -> StatementResult:
         if statement.text.startswith("ALTER"):
-            options["precondition"] = _hooked(options["require"], folder)
-        return await _SEND(traffic, settings, statement, tag, **options)
+            options["precondition"] = _with_hooks(options["require"], folder)
+        return await _SEND(executor, settings, statement, tag, **options)
 
     patch.object(Executor, "send", send).start()
     patch.object(ManagerSettings, "grace", PropertyMock(return_value=timedelta(seconds=1))).start()
@@ -78,4 +78,4 @@ def main(folder: Path, clock: Clock) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv.pop(1)), Clock(float(sys.argv.pop(1))))
+    main(Path(sys.argv.pop(1)), SkewedClock(float(sys.argv.pop(1))))

@@ -21,253 +21,268 @@ from freehold_controllers.reconciler.attempts import MAX_TRANSIT_TIME
 from freehold_controllers.reconciler.placing import shard_key
 from freehold_controllers.sharing import SHARES_ANNOTATION
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from freehold_devstack.snowflake.journal import JournalEntry
-from tests.harness.chart import NAMESPACE, install_without_pods, only
-from tests.harness.controllers import Controller
-from tests.harness.endpoint import Endpoint
-from tests.harness.placement import sent, terms, violations
+from tests.harness.chart import NAMESPACE, install_without_pods, select_kinds
+from tests.harness.controllers import ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
+from tests.harness.placement import ownership_terms, tagged_statements, violations
 from tests.integration.controllers.tenant import DEADLINE, Tenant
-from tests.integration.runtime.crew import Crew, Member
+from tests.integration.runtime.crew import ReplicaGroup, ReplicaProcess
 
 PASSWORD = "correct horse battery staple"
 ANNA = {"password": PASSWORD, "roles": ["SYSADMIN"], "default_role": "SYSADMIN"}
-LEASE = 2
-FREEZE = 6
-STATEMENT_LIMIT = 8
+LEASE_SECONDS = 2
+FREEZE_SECONDS = 6
+STATEMENT_TIMEOUT_SECONDS = 8
 ABORTED = "000604"
-WINDOW = 2.0
+FENCE_DELAY_SECONDS = 2.0
 """Allowed delay between the fence and the emulator on a busy machine. Every freeze lasts longer."""
 
-INSTALLED, DISABLED = only("Database", "DatabaseRole")
+INSTALLED, DISABLED = select_kinds("Database", "DatabaseRole")
 """Installing few kinds keeps restarts of the replicas and the API server fast."""
 
 
-class Site:
+class ShardingScenario:
     """A tenant whose DatabaseRoles the replicas reconcile. Each role is in a database named after its resource."""
 
-    def __init__(self, team: Tenant, crew: Crew) -> None:
-        self.team, self.crew, self.endpoint = team, crew, team.endpoint
-        self._since = self.endpoint.sequence
+    def __init__(self, tenant: Tenant, group: ReplicaGroup) -> None:
+        self.tenant, self.group, self.emulator = tenant, group, tenant.emulator
+        self._since = self.emulator.sequence
 
-    def declare(self, name: str, comment: str) -> None:
-        self.endpoint.sql(f'CREATE DATABASE IF NOT EXISTS "{name}"', role="SYSADMIN")
-        self.team.apply("DatabaseRole", name, spec={"name": "R", "databaseName": name, "comment": comment})
+    def apply(self, name: str, comment: str) -> None:
+        self.emulator.sql(f'CREATE DATABASE IF NOT EXISTS "{name}"', role="SYSADMIN")
+        self.tenant.apply("DatabaseRole", name, spec={"name": "R", "databaseName": name, "comment": comment})
 
-    def settle(self, name: str, comment: str) -> None:
+    def apply_and_wait(self, name: str, comment: str) -> None:
         """Apply a DatabaseRole and wait until it is Ready."""
-        self.declare(name, comment)
-        self.crew.until(
-            lambda: self.team.conditions("DatabaseRole", name).get("Ready", {}).get("status") == "True",
+        self.apply(name, comment)
+        self.group.until(
+            lambda: self.tenant.conditions("DatabaseRole", name).get("Ready", {}).get("status") == "True",
             f"{name} to be ready",
         )
 
-    def holder(self, name: str) -> str:
+    def shard_owner(self, name: str) -> str:
         """Return the name of the replica that owns the shard of such a role, or an empty string."""
-        role = {"kind": "DatabaseRole", "metadata": {"namespace": self.team.namespace}, "spec": {"databaseName": name}}
-        seat = self.crew.assignment.owners.get(shard_key(Object(role)))
-        return seat.replica.partition("_")[0] if seat else ""
+        role = {
+            "kind": "DatabaseRole",
+            "metadata": {"namespace": self.tenant.namespace},
+            "spec": {"databaseName": name},
+        }
+        owner = self.group.assignment.owners.get(shard_key(Object(role)))
+        return owner.replica.partition("_")[0] if owner else ""
 
     def statements(self, verb: str, name: str) -> list[JournalEntry]:
-        return self.endpoint.statements(f'^{verb} DATABASE ROLE "{name}"')
+        return self.emulator.statements(f'^{verb} DATABASE ROLE "{name}"')
 
-    def sender(self, verb: str, name: str) -> Member:
+    def sender(self, verb: str, name: str) -> ReplicaProcess:
         """Wait for a statement and return the replica that sent it first."""
-        self.crew.until(lambda: self.statements(verb, name), f"{verb} of {name}")
-        _, _, held = next(sent(self.statements(verb, name)))
-        self.crew.until(lambda: held in terms(self.crew.history), "the watch to show its epoch")
-        return next(each for each in self.crew.members if terms(self.crew.history)[held].member[0] == each.name)
+        self.group.until(lambda: self.statements(verb, name), f"{verb} of {name}")
+        _, _, token = next(tagged_statements(self.statements(verb, name)))
+        self.group.until(lambda: token in ownership_terms(self.group.history), "the watch to show its epoch")
+        return next(
+            each for each in self.group.replicas if ownership_terms(self.group.history)[token].replica[0] == each.name
+        )
 
-    def hang(self, name: str) -> Member:
+    def hang(self, name: str) -> ReplicaProcess:
         """Create a role, make its ALTER hang, and return the waiting replica."""
-        self.settle(name, "first")
-        self.endpoint.fault("^ALTER", "hang")
-        self.declare(name, "second")
+        self.apply_and_wait(name, "first")
+        self.emulator.fault("^ALTER", "hang")
+        self.apply(name, "second")
         return self.sender("ALTER", name)
 
     def outcome(self, name: str) -> str | None:
         """Wait until the role's first ALTER finishes and return its outcome."""
-        self.crew.until(lambda: self.statements("ALTER", name)[0].outcome, "the statement to end")
+        self.group.until(lambda: self.statements("ALTER", name)[0].outcome, "the statement to end")
         return self.statements("ALTER", name)[0].outcome
 
-    def thaw(self, member: Member, frozen: float) -> None:
+    def resume(self, replica: ReplicaProcess, frozen_at: float) -> None:
         """Resume a frozen replica after it has lost its shards and `FREEZE_SECONDS` have passed."""
-        self.crew.until(lambda: not self.crew.share(member) and time.monotonic() > frozen + FREEZE, "the freeze's end")
-        self.crew.whole()
+        self.group.until(
+            lambda: not self.group.shard_count(replica) and time.monotonic() > frozen_at + FREEZE_SECONDS,
+            "the freeze's end",
+        )
+        self.group.restore()
 
     def violations(self) -> list[str]:
-        journal = self.endpoint.since(self._since)
-        self.crew.catch_up()
-        return list(violations(journal, self.crew.history, window=WINDOW).values())
+        journal = self.emulator.since(self._since)
+        self.group.catch_up()
+        return list(violations(journal, self.group.history, window=FENCE_DELAY_SECONDS).values())
 
 
 @pytest.fixture(scope="module")
-def team(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
-    with ControlPlane() as plane:
-        install_without_pods(plane, INSTALLED)
-        endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"users": {"ANNA": ANNA}}]})
-        tenant = Tenant(plane, endpoint, "team").create_namespace()
-        tenant.provide("ANNA", PASSWORD)
+def tenant(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
+    with ControlPlane() as control_plane:
+        install_without_pods(control_plane, INSTALLED)
+        emulator = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"users": {"ANNA": ANNA}}]})
+        tenant = Tenant(control_plane, emulator, "team").create_namespace()
+        tenant.setup_provider("ANNA", PASSWORD)
         yield tenant
-        endpoint.stop()
+        emulator.stop()
 
 
 @pytest.fixture(scope="module")
-def crew(team: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Crew]:
-    plane, folder = team.control_plane, tmp_path_factory.mktemp("members")
+def group(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ReplicaGroup]:
+    control_plane, folder = tenant.control_plane, tmp_path_factory.mktemp("members")
     options = (
-        f"--allowed-hosts={team.endpoint.host}:{team.endpoint.port}",
-        f"--lease-duration={LEASE}",
-        f"--statement-timeout={STATEMENT_LIMIT}",
+        f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}",
+        f"--lease-duration={LEASE_SECONDS}",
+        f"--statement-timeout={STATEMENT_TIMEOUT_SECONDS}",
         DISABLED,
     )
-    members = (Member(plane, folder, name, skew, *options) for name, skew in (("a", 3600), ("b", -3600)))
-    with closing(Crew(plane, *members)) as started:
+    replicas = (
+        ReplicaProcess(control_plane, folder, name, skew, *options) for name, skew in (("a", 3600), ("b", -3600))
+    )
+    with closing(ReplicaGroup(control_plane, *replicas)) as started:
         yield started
 
 
 @pytest.fixture
-def site(team: Tenant, crew: Crew) -> Site:
-    team.endpoint.clear_faults()
-    crew.whole()
-    return Site(team, crew)
+def scenario(tenant: Tenant, group: ReplicaGroup) -> ShardingScenario:
+    tenant.emulator.clear_faults()
+    group.restore()
+    return ShardingScenario(tenant, group)
 
 
-def test_replica_responds_to_rate_demand_before_lease_renewal(team: Tenant, tmp_path: Path) -> None:
-    plane = team.control_plane
-    short = DemandReport(accounts={"WANTED": AccountShare(demand=FULL_SHARE, share=0)})
+def test_replica_responds_to_rate_demand_before_lease_renewal(tenant: Tenant, tmp_path: Path) -> None:
+    control_plane = tenant.control_plane
+    demand = DemandReport(accounts={"WANTED": AccountShare(demand=FULL_SHARE, share=0)})
     lease = {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
         "metadata": {
             "name": "short",
             "namespace": NAMESPACE,
-            "annotations": {SHARES_ANNOTATION: short.model_dump_json()},
+            "annotations": {SHARES_ANNOTATION: demand.model_dump_json()},
         },
         "spec": {"holderIdentity": "short", "leaseDurationSeconds": 60},
     }
 
-    def answered() -> bool:
-        leases = map(Object, plane.api.items(build_url(LEASES, NAMESPACE)))
+    def has_responded() -> bool:
+        leases = map(Object, control_plane.api.items(build_url(LEASES, NAMESPACE)))
         return any(
             "WANTED" in each.annotations[SHARES_ANNOTATION]
             for each in leases
             if is_replica_lease(each, "freehold-schema")
         )
 
-    member = Controller(plane, "schema", tmp_path, "--lease-duration=3600", DISABLED)
-    member.begin()
+    replica = ControllerProcess(control_plane, "schema", tmp_path, "--lease-duration=3600", DISABLED)
+    replica.launch()
     try:
-        member.ready()
-        until(lambda: f"freehold_partitions {SHARD_COUNT}" in member.metrics(), DEADLINE, "it to hold all")
-        plane.api.create(lease)
-        until(answered, DEADLINE, "its answer")
+        replica.wait_ready()
+        wait_until(lambda: f"freehold_partitions {SHARD_COUNT}" in replica.metrics(), DEADLINE, "it to hold all")
+        control_plane.api.create(lease)
+        wait_until(has_responded, DEADLINE, "its answer")
     finally:
-        member.stop()
-        plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
+        replica.stop()
+        control_plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
 
 
-def test_each_replica_reconciles_its_own_shards(site: Site) -> None:
-    names, senders = (f"own-{number}" for number in range(1000)), set[Member]()
-    for member in site.crew.members:
+def test_each_replica_reconciles_its_own_shards(scenario: ShardingScenario) -> None:
+    names, senders = (f"own-{number}" for number in range(1000)), set[ReplicaProcess]()
+    for replica in scenario.group.replicas:
         # This loops only if the replica loses its Lease on a busy machine.
-        while member not in senders:
-            site.crew.whole()
-            name = next(each for each in names if site.holder(each) == member.name)
-            site.settle(name, "made")
-            senders.add(site.sender("CREATE", name))
-    site.crew.until(
+        while replica not in senders:
+            scenario.group.restore()
+            name = next(each for each in names if scenario.shard_owner(each) == replica.name)
+            scenario.apply_and_wait(name, "made")
+            senders.add(scenario.sender("CREATE", name))
+    scenario.group.until(
         lambda: all(f"freehold_partitions {SHARD_COUNT / 2}" in each.metrics() for each in senders), "gauges"
     )
-    assert not site.violations()
+    assert not scenario.violations()
 
 
-@pytest.mark.parametrize(("side", "most"), [("before", 0), ("after", 1)])
-def test_replica_frozen_at_fence_sends_only_statement_that_already_passed(site: Site, side: str, most: int) -> None:
-    folder = site.crew.members[0].log.parent
-    site.settle(side, "first")
+@pytest.mark.parametrize(("side", "max_late"), [("before", 0), ("after", 1)])
+def test_replica_frozen_at_fence_sends_only_statement_that_already_passed(
+    scenario: ShardingScenario, side: str, max_late: int
+) -> None:
+    folder = scenario.group.replicas[0].log.parent
+    scenario.apply_and_wait(side, "first")
     (folder / side).touch()
-    site.declare(side, "stale")
-    site.crew.until(lambda: not (folder / side).exists(), "a member to come to the hook")
-    (member,), frozen = (
-        (each for each in site.crew.members if (folder / f"frozen-{each.pid}").exists()),
+    scenario.apply(side, "stale")
+    scenario.group.until(lambda: not (folder / side).exists(), "a member to come to the hook")
+    (replica,), frozen_at = (
+        (each for each in scenario.group.replicas if (folder / f"frozen-{each.pid}").exists()),
         time.monotonic(),
     )
-    (folder / f"frozen-{member.pid}").unlink()
-    site.settle(side, "by the other")
-    site.thaw(member, frozen)
-    site.settle(side, "last")
+    (folder / f"frozen-{replica.pid}").unlink()
+    scenario.apply_and_wait(side, "by the other")
+    scenario.resume(replica, frozen_at)
+    scenario.apply_and_wait(side, "last")
     # Cancellation would often stop the statement too, so check that the fence stopped it.
     fenced = f"another process takes over kind=DatabaseRole namespace=team resource={side}"
-    assert side == "after" or fenced in member.log.read_text()
-    late = site.violations()
-    assert len(late) <= most
+    assert side == "after" or fenced in replica.log.read_text()
+    late = scenario.violations()
+    assert len(late) <= max_late
     assert all(each.startswith("ALTER") and "stale" in each for each in late)
 
 
-def test_replica_frozen_during_reconcile_does_not_continue_it(site: Site) -> None:
-    site.settle("frozen", "first")
-    site.endpoint.fault("^ALTER", "delay", seconds=LEASE)
-    site.declare("frozen", "second")
-    member, frozen = site.sender("ALTER", "frozen"), time.monotonic()
-    member.send(signal.SIGSTOP)
-    site.settle("frozen", "second")
-    site.thaw(member, frozen)
-    assert not site.violations()
+def test_replica_frozen_during_reconcile_does_not_continue_it(scenario: ShardingScenario) -> None:
+    scenario.apply_and_wait("frozen", "first")
+    scenario.emulator.fault("^ALTER", "delay", seconds=LEASE_SECONDS)
+    scenario.apply("frozen", "second")
+    replica, frozen_at = scenario.sender("ALTER", "frozen"), time.monotonic()
+    replica.send_signal(signal.SIGSTOP)
+    scenario.apply_and_wait("frozen", "second")
+    scenario.resume(replica, frozen_at)
+    assert not scenario.violations()
 
 
-def test_replica_disconnected_from_api_server_aborts_statement_and_stops(site: Site) -> None:
-    site.hang("cut").cut = True
-    site.settle("cut", "by the other")
-    assert site.outcome("cut") == ABORTED
-    site.crew.whole()
-    assert not site.violations()
+def test_replica_disconnected_from_api_server_aborts_statement_and_stops(scenario: ShardingScenario) -> None:
+    scenario.hang("cut").disconnected = True
+    scenario.apply_and_wait("cut", "by the other")
+    assert scenario.outcome("cut") == ABORTED
+    scenario.group.restore()
+    assert not scenario.violations()
 
 
 def test_replicas_survive_api_server_restart_and_miss_no_change(
-    site: Site,
+    scenario: ShardingScenario,
 ) -> None:
-    plane, members = site.team.control_plane, site.crew.members
-    site.settle("edited", "first")
-    site.settle("deleted", "first")
-    processes = [each.pid for each in members]
-    plane.stop_apiserver()
-    site.crew.until(lambda: all("freehold_partitions 0" in each.metrics() for each in members), "all to stop working")
-    for each in members:
-        each.cut = True
-    plane.start_apiserver()
-    site.declare("edited", "meanwhile")
-    site.declare("new", "meanwhile")
-    site.team.delete("DatabaseRole", "deleted")
-    site.crew.whole()
-    site.crew.until(lambda: site.statements("DROP", "deleted"), "the deletion")
+    control_plane, replicas = scenario.tenant.control_plane, scenario.group.replicas
+    scenario.apply_and_wait("edited", "first")
+    scenario.apply_and_wait("deleted", "first")
+    processes = [each.pid for each in replicas]
+    control_plane.stop_apiserver()
+    scenario.group.until(
+        lambda: all("freehold_partitions 0" in each.metrics() for each in replicas), "all to stop working"
+    )
+    for each in replicas:
+        each.disconnected = True
+    control_plane.start_apiserver()
+    scenario.apply("edited", "meanwhile")
+    scenario.apply("new", "meanwhile")
+    scenario.tenant.delete("DatabaseRole", "deleted")
+    scenario.group.restore()
+    scenario.group.until(lambda: scenario.statements("DROP", "deleted"), "the deletion")
     for name in ("edited", "new"):
-        site.settle(name, "meanwhile")
-    assert ["meanwhile" in each.text for each in site.statements("ALTER", "edited")] == [True]
-    assert [each.pid for each in members] == processes
-    site.crew.catch_up()
+        scenario.apply_and_wait(name, "meanwhile")
+    assert ["meanwhile" in each.text for each in scenario.statements("ALTER", "edited")] == [True]
+    assert [each.pid for each in replicas] == processes
+    scenario.group.catch_up()
 
 
-def test_after_kill_only_create_with_unknown_outcome_is_delayed(site: Site) -> None:
-    site.endpoint.fault("^CREATE DATABASE ROLE", "hang")
-    site.declare("killed", "first")
-    site.sender("CREATE", "killed").kill()
-    site.team.reaches("DatabaseRole", "killed", "ReconcileError", saying="may still be under way")
-    site.team.apply("DatabaseRole", "neighbour", spec={"name": "NEIGHBOUR", "databaseName": "killed"})
-    site.settle("killed", "first")
-    lost, neighbour, *_, again = site.statements("CREATE", "killed")
-    assert "NEIGHBOUR" in neighbour.text
-    assert again.time - lost.time >= 1000 * (STATEMENT_LIMIT + MAX_TRANSIT_TIME.total_seconds())
-    assert not site.violations()
+def test_after_kill_only_create_with_unknown_outcome_is_delayed(scenario: ShardingScenario) -> None:
+    scenario.emulator.fault("^CREATE DATABASE ROLE", "hang")
+    scenario.apply("killed", "first")
+    scenario.sender("CREATE", "killed").kill()
+    scenario.tenant.wait_for_reason("DatabaseRole", "killed", "ReconcileError", containing="may still be under way")
+    scenario.tenant.apply("DatabaseRole", "neighbour", spec={"name": "NEIGHBOUR", "databaseName": "killed"})
+    scenario.apply_and_wait("killed", "first")
+    lost, sibling, *_, again = scenario.statements("CREATE", "killed")
+    assert "NEIGHBOUR" in sibling.text
+    assert again.time - lost.time >= 1000 * (STATEMENT_TIMEOUT_SECONDS + MAX_TRANSIT_TIME.total_seconds())
+    assert not scenario.violations()
 
 
-def test_terminated_replica_aborts_and_releases_shards_and_clock_jump_exits(site: Site) -> None:
-    first = site.hang("ended")
-    (second,) = set(site.crew.members) - {first}
+def test_terminated_replica_aborts_and_releases_shards_and_clock_jump_exits(scenario: ShardingScenario) -> None:
+    first = scenario.hang("ended")
+    (second,) = set(scenario.group.replicas) - {first}
     assert first.stop() == 0
-    assert site.outcome("ended") == ABORTED
-    site.settle("ended", "by the other")
-    assert not site.violations()
-    second.send(signal.SIGUSR1)
-    site.crew.until(lambda: second.exit_code is not None, "it to end")
+    assert scenario.outcome("ended") == ABORTED
+    scenario.apply_and_wait("ended", "by the other")
+    assert not scenario.violations()
+    second.send_signal(signal.SIGUSR1)
+    scenario.group.until(lambda: second.exit_code is not None, "it to end")
     assert "the clock has jumped by 60 s" in second.log.read_text()

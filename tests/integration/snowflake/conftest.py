@@ -31,7 +31,7 @@ STATEMENTS = [
 
 
 @dataclass
-class Clock:
+class ManualClock:
     """A clock that tests advance manually."""
 
     now: float
@@ -49,7 +49,7 @@ def new_key(source: str) -> tuple[KeyPair, str]:
 
 
 @pytest.fixture(scope="session")
-def registered() -> tuple[KeyPair, str]:
+def registered_key() -> tuple[KeyPair, str]:
     return new_key("Secret team/snowflake, key private_key.pem")
 
 
@@ -59,38 +59,38 @@ def certificate(tmp_path_factory: pytest.TempPathFactory) -> Certificate:
 
 
 @pytest.fixture
-def clock() -> Clock:
-    return Clock(time.time())
+def clock() -> ManualClock:
+    return ManualClock(time.time())
 
 
 @pytest.fixture
-async def endpoint(
-    registered: tuple[KeyPair, str], certificate: Certificate, clock: Clock
+async def emulator(
+    registered_key: tuple[KeyPair, str], certificate: Certificate, clock: ManualClock
 ) -> AsyncIterator[SnowflakeEmulator]:
     roles = ["OPERATOR", "DEPUTY", "seer above", "SEER"]
-    operator = SeedUser(password=PASSWORD, rsa_public_key=registered[1], default_role="OPERATOR", roles=roles)
+    operator = SeedUser(password=PASSWORD, rsa_public_key=registered_key[1], default_role="OPERATOR", roles=roles)
     account = SeedAccount(
         users={"OPERATOR": operator, "DISABLED": SeedUser(password=PASSWORD, disabled=True)},
         roles={name: SeedRole() for name in (*roles, "OTHER")},
         statements=STATEMENTS,
     )
-    async with SnowflakeEmulator(Seed(accounts=[account]), certificate, clock=clock, answer_within=0.2) as endpoint:
-        yield endpoint
+    async with SnowflakeEmulator(Seed(accounts=[account]), certificate, clock=clock, answer_within=0.2) as emulator:
+        yield emulator
 
 
 @pytest.fixture
-def settings(endpoint: SnowflakeEmulator, registered: tuple[KeyPair, str]) -> ConnectionSettings:
+def settings(emulator: SnowflakeEmulator, registered_key: tuple[KeyPair, str]) -> ConnectionSettings:
     """Return the settings of user OPERATOR with key-pair authentication."""
     return ConnectionSettings(
         provider="team/default",
         account="FREEHOLD-DEVSTACK",
         host="127.0.0.1",
-        port=endpoint.port,
+        port=emulator.port,
         user="OPERATOR",
         role="OPERATOR",
         warehouse=None,
-        credential=registered[0],
-        ca_bundle=Path(endpoint.certificate.ca).read_text(),
+        credential=registered_key[0],
+        ca_bundle=Path(emulator.certificate.ca).read_text(),
     )
 
 
@@ -100,6 +100,6 @@ def password_settings(settings: ConnectionSettings) -> ConnectionSettings:
 
 
 @pytest.fixture
-async def snowflake(endpoint: SnowflakeEmulator) -> AsyncIterator[SnowflakeClient]:  # noqa: ARG001 - teardown order
+async def snowflake(emulator: SnowflakeEmulator) -> AsyncIterator[SnowflakeClient]:  # noqa: ARG001 - teardown order
     async with SnowflakeClient("prod") as client:
         yield client

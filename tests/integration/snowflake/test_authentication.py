@@ -41,7 +41,7 @@ from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.issuer import ISSUER_PATH, Issuer
 from freehold_devstack.snowflake.seed import Seed
 from freehold_devstack.snowflake.tls import Certificate
-from tests.integration.snowflake.conftest import TAG, Clock
+from tests.integration.snowflake.conftest import TAG, ManualClock
 
 ISSUER = "https://issuer.test"
 AUDIENCE = "https://freehold-devstack.test"
@@ -54,11 +54,11 @@ EC = ec.generate_private_key(ec.SECP256R1())
 CREDENTIALS = {"secretRef": {"name": "snowflake", "key": "value"}}
 
 
-def public(key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey) -> str:
+def public_pem(key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey) -> str:
     return key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 
 
-def private(key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey, passphrase: bytes = b"") -> bytes:
+def private_pem(key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey, passphrase: bytes = b"") -> bytes:
     encryption = BestAvailableEncryption(passphrase) if passphrase else NoEncryption()
     return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, encryption)
 
@@ -84,8 +84,8 @@ SEED = {
                     "roles": ["OPERATOR", "OTHER"],
                     "default_role": "OPERATOR",
                     "password": PASSWORD,
-                    "rsa_public_key": public(RSA),
-                    "rsa_public_key_2": public(EC),
+                    "rsa_public_key": public_pem(RSA),
+                    "rsa_public_key_2": public_pem(EC),
                     "access_tokens": {"ONE": {"secret": "pat-one"}, "TWO": {"secret": "pat-two"}},
                     "workload_identity": {"issuer": ISSUER, "subject": SUBJECT},
                 }
@@ -96,15 +96,15 @@ SEED = {
 
 
 @pytest.fixture
-async def endpoint(certificate: Certificate, clock: Clock) -> AsyncIterator[SnowflakeEmulator]:
+async def emulator(certificate: Certificate, clock: ManualClock) -> AsyncIterator[SnowflakeEmulator]:
     async with SnowflakeEmulator(Seed.model_validate(SEED), certificate, clock=clock, answer_within=0.2) as started:
         yield started
 
 
 @pytest.fixture
-def issuer(endpoint: SnowflakeEmulator) -> Issuer:
-    assert endpoint.issuer is not None
-    return endpoint.issuer
+def issuer(emulator: SnowflakeEmulator) -> Issuer:
+    assert emulator.issuer is not None
+    return emulator.issuer
 
 
 @pytest.fixture
@@ -115,50 +115,50 @@ def token_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.fixture
-def team(endpoint: SnowflakeEmulator, token_file: Path) -> Team:
-    return Team(endpoint, token_file)
+def provider(emulator: SnowflakeEmulator, token_file: Path) -> ProviderSetup:
+    return ProviderSetup(emulator, token_file)
 
 
-class Team:
+class ProviderSetup:
     """A ProviderConfig and its Secret, in a namespace that may use workload identity."""
 
-    def __init__(self, endpoint: SnowflakeEmulator, token_file: Path) -> None:
-        self.endpoint = endpoint
+    def __init__(self, emulator: SnowflakeEmulator, token_file: Path) -> None:
+        self.emulator = emulator
         self.token_file = token_file
-        self.allowed: tuple[str, ...] = (f"127.0.0.1:{endpoint.port}",)
+        self.allowed: tuple[str, ...] = (f"127.0.0.1:{emulator.port}",)
         self.spec: dict[str, Any] = {}
         self.secret: dict[str, bytes] = {}
 
-    def uses(self, secret: Mapping[str, bytes], **spec: Any) -> None:
+    def configure(self, secret: Mapping[str, bytes], **spec: Any) -> None:
         """Set the ProviderConfig's spec and its Secret."""
         self.spec = {
             "account": "FREEHOLD-DEVSTACK",
             "host": "127.0.0.1",
-            "port": self.endpoint.port,
-            "caBundle": Path(self.endpoint.certificate.ca).read_text(),
+            "port": self.emulator.port,
+            "caBundle": Path(self.emulator.certificate.ca).read_text(),
             **spec,
         }
         self.secret = dict(secret)
 
-    def credential(self, kind: str, issuer: Issuer, value: str = "") -> None:
+    def use_credential(self, kind: str, issuer: Issuer, value: str = "") -> None:
         """Configure an authentication type with a valid credential, or with `value` if it is not empty."""
-        good = self._good(kind, issuer)
-        secret, spec = good[0], {"authenticationType": kind, **good[1]}
-        self.uses({key: value.encode() if value else each for key, each in secret.items()}, **spec)
+        valid = self._valid_credential(kind, issuer)
+        secret, spec = valid[0], {"authenticationType": kind, **valid[1]}
+        self.configure({key: value.encode() if value else each for key, each in secret.items()}, **spec)
         if kind == "WorkloadIdentity":
             token = issuer.token(sub=SUBJECT, aud="snowflakecomputing.com")
             self.token_file.write_text(f"{value or token}\n")
 
-    def _good(self, kind: str, issuer: Issuer) -> tuple[dict[str, bytes], dict[str, Any]]:
+    def _valid_credential(self, kind: str, issuer: Issuer) -> tuple[dict[str, bytes], dict[str, Any]]:
         user = {"user": "ROBOT", "credentials": CREDENTIALS}
         token = issuer.token(sub="robot", aud=AUDIENCE, scp=["session:role:OTHER"])
         oauth = {
             "clientId": "freehold",
             "clientSecretRef": CREDENTIALS["secretRef"],
-            "tokenRequestURL": f"https://127.0.0.1:{self.endpoint.port}{ISSUER_PATH}/token",
+            "tokenRequestURL": f"https://127.0.0.1:{self.emulator.port}{ISSUER_PATH}/token",
         }
         return {
-            "KeyPair": ({"value": private(RSA)}, user),
+            "KeyPair": ({"value": private_pem(RSA)}, user),
             "UsernamePassword": ({"value": PASSWORD.encode()}, user),
             "ProgrammaticAccessToken": ({"value": b"pat-one"}, user),
             "OAuthToken": ({"value": f"{token}\n".encode()}, {"credentials": CREDENTIALS, "role": "OTHER"}),
@@ -178,7 +178,7 @@ class Team:
         )
 
     def logins(self) -> list[str | None]:
-        return [entry.outcome for entry in self.endpoint.journal.since() if entry.kind == "login"]
+        return [entry.outcome for entry in self.emulator.journal.since() if entry.kind == "login"]
 
 
 TYPES = (
@@ -194,32 +194,32 @@ every_type = pytest.mark.parametrize("kind", TYPES)
 
 @every_type
 async def test_each_authentication_type_logs_in(
-    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    kind: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential(kind, issuer)
-    facts = await snowflake.verify(team.settings())
+    provider.use_credential(kind, issuer)
+    session = await snowflake.verify(provider.settings())
 
-    assert (facts.user, facts.role) == ("ROBOT", team.spec.get("role", "OPERATOR"))
-    assert facts.active_secondary_roles == ""
-    assert team.logins() == ["ok"]
+    assert (session.user, session.role) == ("ROBOT", provider.spec.get("role", "OPERATOR"))
+    assert session.active_secondary_roles == ""
+    assert provider.logins() == ["ok"]
 
 
 @pytest.mark.parametrize(
     "secret",
-    [{"value": private(EC)}, {"value": private(RSA, b"open"), "passphrase": b"open\n"}],
+    [{"value": private_pem(EC)}, {"value": private_pem(RSA, b"open"), "passphrase": b"open\n"}],
     ids=["EC", "encrypted"],
 )
 async def test_ec_key_and_encrypted_key_log_in(
-    secret: dict[str, bytes], team: Team, snowflake: SnowflakeClient
+    secret: dict[str, bytes], provider: ProviderSetup, snowflake: SnowflakeClient
 ) -> None:
     passphrase = {"passphraseKey": "passphrase"} if "passphrase" in secret else {}
-    team.uses(secret, authenticationType="KeyPair", user="ROBOT", credentials=CREDENTIALS | passphrase)
+    provider.configure(secret, authenticationType="KeyPair", user="ROBOT", credentials=CREDENTIALS | passphrase)
 
-    assert (await snowflake.verify(team.settings())).user == "ROBOT"
+    assert (await snowflake.verify(provider.settings())).user == "ROBOT"
 
 
-WRONG = {
-    "KeyPair": private(rsa.generate_private_key(65537, 2048)).decode(),
+WRONG_CREDENTIALS = {
+    "KeyPair": private_pem(rsa.generate_private_key(65537, 2048)).decode(),
     "UsernamePassword": CANARY,
     "ProgrammaticAccessToken": CANARY,
     "OAuthToken": CANARY,
@@ -235,10 +235,10 @@ def tail(secret: str) -> str:
 
 @every_type
 async def test_rejected_credential_is_tried_once_and_never_exposed(
-    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient, caplog: pytest.LogCaptureFixture
+    kind: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient, caplog: pytest.LogCaptureFixture
 ) -> None:
-    team.credential(kind, issuer, WRONG[kind])
-    settings = team.settings()
+    provider.use_credential(kind, issuer, WRONG_CREDENTIALS[kind])
+    settings = provider.settings()
 
     with caplog.at_level(logging.DEBUG), caplog.at_level(logging.DEBUG, "snowflake.connector"):
         with pytest.raises(CredentialsRefused) as first:
@@ -249,31 +249,33 @@ async def test_rejected_credential_is_tried_once_and_never_exposed(
 
     assert first.value.error_class in (ErrorClass.AUTHENTICATION, ErrorClass.UNKNOWN)
     assert settings.credential.source in str(first.value)
-    assert len(team.logins()) == (0 if kind == "OAuthClientCredentials" else 1)
-    told = caplog.text + repr(settings) + "".join(traceback.format_exception(first.value))
-    assert tail(WRONG[kind]) not in told
+    assert len(provider.logins()) == (0 if kind == "OAuthClientCredentials" else 1)
+    output = caplog.text + repr(settings) + "".join(traceback.format_exception(first.value))
+    assert tail(WRONG_CREDENTIALS[kind]) not in output
 
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "WorkloadIdentity"])
-async def test_expired_token_is_tried_once(kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
+async def test_expired_token_is_tried_once(
+    kind: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
+) -> None:
     audience = AUDIENCE if kind == "OAuthToken" else "snowflakecomputing.com"
     subject = "robot" if kind == "OAuthToken" else SUBJECT
-    team.credential(kind, issuer, issuer.token(sub=subject, aud=audience, scp=["session:role:OTHER"], exp=1))
+    provider.use_credential(kind, issuer, issuer.token(sub=subject, aud=audience, scp=["session:role:OTHER"], exp=1))
 
     for _ in range(3):
-        with pytest.raises(CredentialsRefused) as refusal:
-            await snowflake.execute(team.settings(), keywords("SELECT 1"), TAG)
+        with pytest.raises(CredentialsRefused) as error:
+            await snowflake.execute(provider.settings(), keywords("SELECT 1"), TAG)
 
-    assert refusal.value.error_class is not ErrorClass.SESSION
-    assert len(team.logins()) == 1
+    assert error.value.error_class is not ErrorClass.SESSION
+    assert len(provider.logins()) == 1
 
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "OAuthClientCredentials"])
 async def test_role_outside_token_scope_does_not_block_token_role(
-    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    kind: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential(kind, issuer)
-    own = team.settings()
+    provider.use_credential(kind, issuer)
+    own = provider.settings()
 
     with pytest.raises(RoleNotGranted):
         await snowflake.execute(own.with_role("OPERATOR"), keywords("SELECT 1"), TAG)
@@ -282,25 +284,25 @@ async def test_role_outside_token_scope_does_not_block_token_role(
 
 
 async def test_session_is_reopened_after_all_tokens_expire(
-    team: Team, issuer: Issuer, snowflake: SnowflakeClient, clock: Clock
+    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient, clock: ManualClock
 ) -> None:
-    team.credential("OAuthClientCredentials", issuer)
-    await snowflake.verify(team.settings())
+    provider.use_credential("OAuthClientCredentials", issuer)
+    await snowflake.verify(provider.settings())
     clock.now += 5 * 3600
 
-    await snowflake.current_time(team.settings(), TAG)
+    await snowflake.current_time(provider.settings(), TAG)
 
-    assert team.logins() == ["ok", "ok"]
+    assert provider.logins() == ["ok", "ok"]
 
 
 @pytest.mark.parametrize("claims", [{}, {"exp": 1}], ids=["new", "expired"])
 async def test_workload_token_is_reread_for_each_login(
-    claims: dict[str, int], team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    claims: dict[str, int], provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential("WorkloadIdentity", issuer)
-    settings = team.settings()
+    provider.use_credential("WorkloadIdentity", issuer)
+    settings = provider.settings()
     await snowflake.verify(settings)
-    team.token_file.write_text(issuer.token(sub=SUBJECT, aud="snowflakecomputing.com", **claims))
+    provider.token_file.write_text(issuer.token(sub=SUBJECT, aud="snowflakecomputing.com", **claims))
 
     if claims:
         with pytest.raises(CredentialsRefused):
@@ -309,33 +311,33 @@ async def test_workload_token_is_reread_for_each_login(
         await snowflake.verify(settings.with_role("OTHER"))
 
 
-@pytest.mark.parametrize(("content", "why"), [(None, "No such file"), ("", "no JSON web token")])
+@pytest.mark.parametrize(("content", "message"), [(None, "No such file"), ("", "no JSON web token")])
 async def test_missing_workload_token_is_reported_until_it_appears(
-    content: str | None, why: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    content: str | None, message: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential("WorkloadIdentity", issuer)
-    good = team.token_file.read_text()
-    team.token_file.unlink() if content is None else team.token_file.write_text(content)
+    provider.use_credential("WorkloadIdentity", issuer)
+    valid = provider.token_file.read_text()
+    provider.token_file.unlink() if content is None else provider.token_file.write_text(content)
 
-    with pytest.raises(LoginNotAttempted, match=why) as failure:
-        await snowflake.verify(team.settings())
+    with pytest.raises(LoginNotAttempted, match=message) as failure:
+        await snowflake.verify(provider.settings())
 
-    assert str(team.token_file) in str(failure.value)
-    team.token_file.write_text(good)
-    await snowflake.verify(team.settings())
+    assert str(provider.token_file) in str(failure.value)
+    provider.token_file.write_text(valid)
+    await snowflake.verify(provider.settings())
 
 
 @pytest.mark.parametrize(
-    ("before", "after"), [("KeyPair", private(EC).decode()), ("ProgrammaticAccessToken", "pat-two")]
+    ("before", "after"), [("KeyPair", private_pem(EC).decode()), ("ProgrammaticAccessToken", "pat-two")]
 )
 async def test_credential_rotation_under_load_fails_no_statement(
-    before: str, after: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    before: str, after: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential(before, issuer)
+    provider.use_credential(before, issuer)
     # Reconciles that started with the old credential keep using it until they finish.
-    old = team.settings()
+    old = provider.settings()
     current = [old]
-    team.endpoint.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.05, times=None))
+    provider.emulator.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.05, times=None))
     finished: list[int] = []
 
     async def work(number: int) -> None:
@@ -347,103 +349,107 @@ async def test_credential_rotation_under_load_fails_no_statement(
     async with asyncio.TaskGroup() as workers:
         for number in range(10):
             workers.create_task(work(number))
-        await team.endpoint.journal.wait_for(
+        await provider.emulator.journal.wait_for(
             lambda journal: len(journal.statements("^SELECT [0-9]", outcome="ok")) > 20
         )
-        team.secret["value"] = after.encode()
-        current[0] = team.settings(as_of=1)
+        provider.secret["value"] = after.encode()
+        current[0] = provider.settings(as_of=1)
 
-    assert {entry.outcome for entry in team.endpoint.journal.statements("^SELECT [0-9]")} == {"ok"}
+    assert {entry.outcome for entry in provider.emulator.journal.statements("^SELECT [0-9]")} == {"ok"}
     # One login per credential, and one more for workers that still used the old one after its session closed.
-    assert team.logins() == ["ok"] * 3
+    assert provider.logins() == ["ok"] * 3
 
 
 @asynccontextmanager
-async def trap() -> AsyncIterator[tuple[int, list[bytes]]]:
+async def recording_server() -> AsyncIterator[tuple[int, list[bytes]]]:
     """Listen on a port. Yield the port and a list of the received data."""
-    heard: list[bytes] = []
+    received: list[bytes] = []
 
     async def listen(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        heard.append(await reader.read(1024))
+        received.append(await reader.read(1024))
         writer.close()
 
     async with await asyncio.start_server(listen, "127.0.0.1", 0) as server:
-        yield server.sockets[0].getsockname()[1], heard
+        yield server.sockets[0].getsockname()[1], received
 
 
 @pytest.mark.parametrize(
-    ("where", "protocol"),
+    ("field", "protocol"),
     [("host", "https"), ("oauth.tokenRequestURL", "https"), ("proxy.host", "http"), ("proxy.host", "https")],
 )
 async def test_disallowed_host_token_url_or_proxy_is_never_contacted(
-    where: str, protocol: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    field: str, protocol: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential("OAuthClientCredentials", issuer)
-    async with trap() as (port, heard):
-        if where == "host":
-            team.spec["port"] = port
-        elif where == "proxy.host":
-            team.spec["proxy"] = {"host": "127.0.0.1", "port": port, "protocol": protocol}
+    provider.use_credential("OAuthClientCredentials", issuer)
+    async with recording_server() as (port, received):
+        if field == "host":
+            provider.spec["port"] = port
+        elif field == "proxy.host":
+            provider.spec["proxy"] = {"host": "127.0.0.1", "port": port, "protocol": protocol}
         else:
-            team.spec["oauth"] = team.spec["oauth"] | {"tokenRequestURL": f"https://127.0.0.1:{port}/token"}
-        with pytest.raises(HostNotAllowed, match=rf"spec\.{where}: host 127\.0\.0\.1:{port}"):
-            await snowflake.verify(team.settings())
+            provider.spec["oauth"] = provider.spec["oauth"] | {"tokenRequestURL": f"https://127.0.0.1:{port}/token"}
+        with pytest.raises(HostNotAllowed, match=rf"spec\.{field}: host 127\.0\.0\.1:{port}"):
+            await snowflake.verify(provider.settings())
 
-    assert heard == []
-    assert team.endpoint.journal.since() == []
+    assert received == []
+    assert provider.emulator.journal.since() == []
 
 
-def test_only_listed_namespaces_can_use_workload_identity(team: Team, issuer: Issuer) -> None:
-    team.credential("WorkloadIdentity", issuer)
+def test_only_listed_namespaces_can_use_workload_identity(provider: ProviderSetup, issuer: Issuer) -> None:
+    provider.use_credential("WorkloadIdentity", issuer)
     with pytest.raises(WorkloadIdentityNotAllowed, match="namespace other"):
         build_connection_settings(
-            ProviderConfigSpec.model_validate(team.spec),
+            ProviderConfigSpec.model_validate(provider.spec),
             namespace="other",
             name="default",
             secret=None,
-            policy=LoginPolicy(team.allowed, frozenset({"team"}), team.token_file),
+            policy=LoginPolicy(provider.allowed, frozenset({"team"}), provider.token_file),
         )
 
 
 async def test_provider_timeout_tag_and_parameters_apply_to_sessions(
-    team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential("KeyPair", issuer)
-    asked = {"requestTimeoutSeconds": 1, "queryTag": "cost center 7", "sessionParameters": {"LOCK_TIMEOUT": "60"}}
-    team.spec |= asked
-    team.endpoint.faults.add(Fault(match="HANGS", action="hang"))
+    provider.use_credential("KeyPair", issuer)
+    overrides = {"requestTimeoutSeconds": 1, "queryTag": "cost center 7", "sessionParameters": {"LOCK_TIMEOUT": "60"}}
+    provider.spec |= overrides
+    provider.emulator.faults.add(Fault(match="HANGS", action="hang"))
     show = keywords("SHOW PARAMETERS IN SESSION")
 
-    rows = (await snowflake.execute(team.settings(), show, TAG)).rows
+    rows = (await snowflake.execute(provider.settings(), show, TAG)).rows
     with pytest.raises(OutcomeUnknown) as failure:
-        await snowflake.execute(team.settings(), keywords("SELECT 'HANGS'"), TAG)
+        await snowflake.execute(provider.settings(), keywords("SELECT 'HANGS'"), TAG)
 
     assert failure.value.number == 630
     assert {"LOCK_TIMEOUT": "60", "STATEMENT_TIMEOUT_IN_SECONDS": "1"}.items() <= {
         str(row["key"]): str(row["value"]) for row in rows
     }.items()
-    (entry,) = team.endpoint.journal.statements("SHOW PARAMETERS")
+    (entry,) = provider.emulator.journal.statements("SHOW PARAMETERS")
     assert entry.query_tag == TAG.render("prod", "cost center 7")
 
 
 async def test_provider_timeout_is_capped_by_installation_timeout(
-    team: Team, issuer: Issuer, snowflake: SnowflakeClient
+    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
-    team.credential("KeyPair", issuer)
-    team.spec["requestTimeoutSeconds"] = 3600
+    provider.use_credential("KeyPair", issuer)
+    provider.spec["requestTimeoutSeconds"] = 3600
 
     rows = (
-        await snowflake.execute(team.settings(), keywords("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT%' IN SESSION"), TAG)
+        await snowflake.execute(
+            provider.settings(), keywords("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT%' IN SESSION"), TAG
+        )
     ).rows
 
     assert str(rows[0]["value"]) == "60"
 
 
-async def test_login_timeout_of_provider_is_honored(team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
-    team.credential("KeyPair", issuer)
-    team.spec["loginTimeoutSeconds"] = 1
-    team.endpoint.faults.add(Fault(match="^LOGIN", action="hang"))
+async def test_login_timeout_of_provider_is_honored(
+    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
+) -> None:
+    provider.use_credential("KeyPair", issuer)
+    provider.spec["loginTimeoutSeconds"] = 1
+    provider.emulator.faults.add(Fault(match="^LOGIN", action="hang"))
 
     async with asyncio.timeout(10):
         with pytest.raises(Unreachable, match="timed out"):
-            await snowflake.verify(team.settings())
+            await snowflake.verify(provider.settings())

@@ -34,164 +34,168 @@ UNLISTED_STATE = "99999"
 
 
 @dataclass(frozen=True)
-class Answer:
+class ErrorCase:
     """A server error with its expected class and remedy."""
 
     number: int
     sqlstate: str
     text: str
-    kind: ErrorClass
-    advice: str = ""
+    error_class: ErrorClass
+    remedy: str = ""
 
     def fault(self, match: str) -> Fault:
         return Fault(match=match, action="error", number=self.number, sqlstate=self.sqlstate, message=self.text)
 
 
-def sample(pattern: str) -> str:
+def sample_message(pattern: str) -> str:
     """Return a message that matches a pattern of the error table."""
     return pattern.replace(".*", "'X'").replace("\\", "")
 
 
-def answers() -> Iterator[Answer]:
+def error_cases() -> Iterator[ErrorCase]:
     for kind, rows in KNOWN_ERRORS.items():
         for row in rows:
             for number in row.numbers:
-                yield Answer(number, UNLISTED_STATE, "SQL compilation error:\nIt says 'no'.", kind, row.remedy)
+                yield ErrorCase(number, UNLISTED_STATE, "SQL compilation error:\nIt says 'no'.", kind, row.remedy)
             if row.pattern:
-                yield Answer(UNLISTED, UNLISTED_STATE, f"It says: {sample(row.pattern)}.", kind, row.remedy)
+                yield ErrorCase(UNLISTED, UNLISTED_STATE, f"It says: {sample_message(row.pattern)}.", kind, row.remedy)
     for kind, states in SQLSTATES.items():
         for state in states:
-            yield Answer(UNLISTED, state.ljust(5, "0"), "It says 'no'.", kind)
-    yield Answer(UNLISTED, UNLISTED_STATE, "It says 'no'.", ErrorClass.UNKNOWN)
-    yield Answer(-20000, "P0001", "Uncaught exception of type 'MINE'.", ErrorClass.TERMINAL)
+            yield ErrorCase(UNLISTED, state.ljust(5, "0"), "It says 'no'.", kind)
+    yield ErrorCase(UNLISTED, UNLISTED_STATE, "It says 'no'.", ErrorClass.UNKNOWN)
+    yield ErrorCase(-20000, "P0001", "Uncaught exception of type 'MINE'.", ErrorClass.TERMINAL)
 
 
 async def test_every_statement_error_has_class_number_and_remedy(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    async def ask(place: int, answer: Answer) -> tuple[Answer, SnowflakeError]:
+    async def execute_case(index: int, case: ErrorCase) -> tuple[ErrorCase, SnowflakeError]:
         # Match each fault by statement text, because the statements share one session.
-        endpoint.faults.add(answer.fault(f"'answer {place}'"))
-        with pytest.raises(SnowflakeError) as told:
-            await snowflake.execute(settings, sql("SELECT {it}", it=literal(f"answer {place}")), TAG)
-        return answer, told.value
+        emulator.faults.add(case.fault(f"'answer {index}'"))
+        with pytest.raises(SnowflakeError) as error:
+            await snowflake.execute(settings, sql("SELECT {it}", it=literal(f"answer {index}")), TAG)
+        return case, error.value
 
-    asked = list(enumerate(answers()))
-    ended = [each for each in asked if each[1].kind is ErrorClass.SESSION]
-    found = await asyncio.gather(*(ask(*each) for each in asked if each not in ended))
-    found += [await ask(*each) for each in ended]
+    cases = list(enumerate(error_cases()))
+    session_cases = [each for each in cases if each[1].error_class is ErrorClass.SESSION]
+    results = await asyncio.gather(*(execute_case(*each) for each in cases if each not in session_cases))
+    results += [await execute_case(*each) for each in session_cases]
 
-    for answer, told in found:
-        assert (told.error_class, told.number) == (answer.kind, answer.number), answer
-        assert isinstance(told, OutcomeUnknown) is (answer.number in OUTCOME_UNKNOWN_NUMBERS), answer
-        untold = answer.kind in (ErrorClass.TRANSIENT, ErrorClass.SESSION, ErrorClass.UNKNOWN) or answer.number == 709
-        assert told.outcome_known is not untold, answer
-        assert answer.advice in str(told)
-        if answer.kind is not ErrorClass.SESSION:  # the driver replaces the text of most session errors
-            assert " ".join(answer.text.split()).removesuffix(".") in str(told)
-    for place, _ in asked:
-        assert len(endpoint.journal.statements(f"'answer {place}'")) == 1
+    for case, error in results:
+        assert (error.error_class, error.number) == (case.error_class, case.number), case
+        assert isinstance(error, OutcomeUnknown) is (case.number in OUTCOME_UNKNOWN_NUMBERS), case
+        outcome_unknown = (
+            case.error_class in (ErrorClass.TRANSIENT, ErrorClass.SESSION, ErrorClass.UNKNOWN) or case.number == 709
+        )
+        assert error.outcome_known is not outcome_unknown, case
+        assert case.remedy in str(error)
+        if case.error_class is not ErrorClass.SESSION:  # the driver replaces the text of most session errors
+            assert " ".join(case.text.split()).removesuffix(".") in str(error)
+    for index, _ in cases:
+        assert len(emulator.journal.statements(f"'answer {index}'")) == 1
     # The first session serves all other errors and the first session error. Each later one needs a login.
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == len(ended)
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == len(session_cases)
 
 
-def login_answers() -> list[Answer]:
+def login_error_cases() -> list[ErrorCase]:
     listed = (ErrorClass.AUTHENTICATION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT)
-    return [each for each in answers() if each.kind in listed and each.sqlstate == UNLISTED_STATE]
+    return [each for each in error_cases() if each.error_class in listed and each.sqlstate == UNLISTED_STATE]
 
 
 async def test_every_login_error_has_class_number_and_remedy(
-    settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    asked = login_answers()
+    cases = login_error_cases()
 
-    for answer in asked:
-        endpoint.faults.add(answer.fault("^LOGIN"))
+    for case in cases:
+        emulator.faults.add(case.fault("^LOGIN"))
         async with SnowflakeClient("prod") as snowflake:
-            with pytest.raises(LoginFailed) as told:
+            with pytest.raises(LoginFailed) as error:
                 await snowflake.verify(settings)
 
-        assert (told.value.error_class, told.value.number) == (answer.kind, answer.number), answer
-        assert told.value.outcome_known
-        assert answer.advice in str(told.value)
-        assert "Secret team/snowflake, key private_key.pem" in str(told.value)
+        assert (error.value.error_class, error.value.number) == (case.error_class, case.number), case
+        assert error.value.outcome_known
+        assert case.remedy in str(error.value)
+        assert "Secret team/snowflake, key private_key.pem" in str(error.value)
 
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == len(asked)
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == len(cases)
 
 
 async def test_login_rejected_for_unknown_reason_is_not_retried(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="^LOGIN", action="error", number=390999, message="Not today."))
+    emulator.faults.add(Fault(match="^LOGIN", action="error", number=390999, message="Not today."))
 
     for _ in range(2):
-        with pytest.raises(CredentialsRefused, match=r"390999: .*Not today\.") as refusal:
+        with pytest.raises(CredentialsRefused, match=r"390999: .*Not today\.") as error:
             await snowflake.execute(settings, sql("SELECT 1"), TAG)
 
-    assert refusal.value.reason == "CredentialsError"
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 1
+    assert error.value.reason == "CredentialsError"
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 1
 
 
 async def test_error_for_sensitive_statement_does_not_expose_secret(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     secret = "canary-9f2c's \\ end"
     statement = sql("ALTER USER U SET PASSWORD = {it}", it=literal(secret, secret=True))
     message = f"syntax error line 1 at position 29 unexpected '{secret}' near {statement.text}, Reason: 'PRIOR_USE'"
-    endpoint.faults.add(Fault(match="ALTER USER", action="error", number=1003, message=message))
+    emulator.faults.add(Fault(match="ALTER USER", action="error", number=1003, message=message))
 
-    with caplog.at_level(logging.DEBUG), pytest.raises(SnowflakeError) as told:
+    with caplog.at_level(logging.DEBUG), pytest.raises(SnowflakeError) as error:
         await snowflake.execute(settings, statement, TAG)
 
     assert "canary" not in caplog.text
-    assert "canary" not in f"{told.value!r} {told.value} {told.value.message} {told.value.trace} {told.value.args}"
-    assert "Reason: 'PRIOR_USE'" in str(told.value)
+    assert "canary" not in f"{error.value!r} {error.value} {error.value.message} {error.value.trace} {error.value.args}"
+    assert "Reason: 'PRIOR_USE'" in str(error.value)
 
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
-WRITTEN = "'canary-9f2c' || canary_column"
-TEXTS: dict[str, dict[str, object]] = {
-    "FunctionSQL": {"returns": "VARCHAR", "body": WRITTEN},
-    "FunctionJavascript": {"returns": "VARCHAR", "body": WRITTEN},
-    "ProcedureSQL": {"returns": "VARCHAR", "body": f"BEGIN\n  RETURN {WRITTEN};\nEND"},
-    "MaskingPolicy": {"signature": [{"name": "V", "type": "VARCHAR"}], "body": WRITTEN},
-    "RowAccessPolicy": {"signature": [{"name": "V", "type": "VARCHAR"}], "body": f"V = {WRITTEN}"},
-    "Task": {"sqlStatement": f"SELECT {WRITTEN}"},
+SECRET_SQL = "'canary-9f2c' || canary_column"
+SQL_BODIES: dict[str, dict[str, object]] = {
+    "FunctionSQL": {"returns": "VARCHAR", "body": SECRET_SQL},
+    "FunctionJavascript": {"returns": "VARCHAR", "body": SECRET_SQL},
+    "ProcedureSQL": {"returns": "VARCHAR", "body": f"BEGIN\n  RETURN {SECRET_SQL};\nEND"},
+    "MaskingPolicy": {"signature": [{"name": "V", "type": "VARCHAR"}], "body": SECRET_SQL},
+    "RowAccessPolicy": {"signature": [{"name": "V", "type": "VARCHAR"}], "body": f"V = {SECRET_SQL}"},
+    "Task": {"sqlStatement": f"SELECT {SECRET_SQL}"},
 }
 """Specs with SQL bodies in which users may embed secrets, by kind."""
 
-with_texts = pytest.mark.parametrize("kind", TEXTS)
-QUOTING = f"SQL compilation error:\nsyntax error line 1 at position 9 unexpected '{WRITTEN}' near 'canary_column'."
+each_sql_body = pytest.mark.parametrize("kind", SQL_BODIES)
+QUOTING_ERROR = (
+    f"SQL compilation error:\nsyntax error line 1 at position 9 unexpected '{SECRET_SQL}' near 'canary_column'."
+)
 
 
-@with_texts
+@each_sql_body
 async def test_sql_body_quoted_in_create_error_is_redacted(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
-    spec = declared.spec.model_validate({**IN_SCHEMA, **TEXTS[kind]})
+    spec = declared.spec.model_validate({**IN_SCHEMA, **SQL_BODIES[kind]})
     statement = planning.build_create(declared, declared.target(("D", "S", "X")), spec)
-    endpoint.faults.add(Fault(match="^CREATE", action="error", number=1003, sqlstate="42000", message=QUOTING))
+    emulator.faults.add(Fault(match="^CREATE", action="error", number=1003, sqlstate="42000", message=QUOTING_ERROR))
 
-    with pytest.raises(SnowflakeError) as told:
+    with pytest.raises(SnowflakeError) as error:
         await snowflake.execute(settings, statement, TAG)
 
     assert "canary" in statement.text
-    assert "canary" not in f"{told.value!r} {told.value} {told.value.trace} {told.value.args}"
-    assert "syntax error line 1 at position 9 unexpected '" in str(told.value)
+    assert "canary" not in f"{error.value!r} {error.value} {error.value.trace} {error.value.args}"
+    assert "syntax error line 1 at position 9 unexpected '" in str(error.value)
 
 
-@with_texts
+@each_sql_body
 async def test_sql_body_quoted_in_observe_error_is_redacted(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
-    spec = declared.spec.model_validate({**IN_SCHEMA, **TEXTS[kind]})
+    spec = declared.spec.model_validate({**IN_SCHEMA, **SQL_BODIES[kind]})
     target = declared.target(("D", "S", "X"))
-    sight = Observer(
+    observer = Observer(
         snowflake,
         settings,
         "OPERATOR",
@@ -201,22 +205,24 @@ async def test_sql_body_quoted_in_observe_error_is_redacted(
         planning.required_detail_queries(declared, spec, ()),
         spec,
     )
-    endpoint.faults.add(Fault(match="^SHOW|^DESCRIBE", action="error", number=1003, sqlstate="42000", message=QUOTING))
+    emulator.faults.add(
+        Fault(match="^SHOW|^DESCRIBE", action="error", number=1003, sqlstate="42000", message=QUOTING_ERROR)
+    )
 
-    with pytest.raises(SnowflakeError) as told:
-        await sight.observe("deep")
+    with pytest.raises(SnowflakeError) as error:
+        await observer.observe("deep")
 
-    assert "canary" not in f"{told.value!r} {told.value} {told.value.args}"
-    assert "syntax error line 1 at position 9 unexpected '" in str(told.value)
+    assert "canary" not in f"{error.value!r} {error.value} {error.value.args}"
+    assert "syntax error line 1 at position 9 unexpected '" in str(error.value)
 
 
 async def test_password_quoted_by_server_is_redacted(
-    settings: ConnectionSettings, snowflake: SnowflakeClient, endpoint: SnowflakeEmulator
+    settings: ConnectionSettings, snowflake: SnowflakeClient, emulator: SnowflakeEmulator
 ) -> None:
     wrong = replace(settings, credential=Password("Secret team/snowflake, key password", "canary-9f2c"))
-    endpoint.faults.add(Fault(match="^LOGIN", action="error", number=390100, message="Not 'canary-9f2c', Anna."))
+    emulator.faults.add(Fault(match="^LOGIN", action="error", number=390100, message="Not 'canary-9f2c', Anna."))
 
-    with pytest.raises(CredentialsRefused, match=r"Not '\*\*\*', Anna") as told:
+    with pytest.raises(CredentialsRefused, match=r"Not '\*\*\*', Anna") as error:
         await snowflake.verify(wrong)
 
-    assert "canary" not in f"{told.value!r} {told.value}"
+    assert "canary" not in f"{error.value!r} {error.value}"

@@ -31,50 +31,50 @@ from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.tls import Certificate
 from tests.integration.snowflake.conftest import TAG, new_key
-from tests.integration.snowflake.test_oauth import Scripted, answer, serving
+from tests.integration.snowflake.test_oauth import FixedResponseServer, http_response, serving
 
-UNASKED = "SNOWFLAKE_DISABLE_PLATFORM_DETECTION"
+DISABLE_PLATFORM_DETECTION = "SNOWFLAKE_DISABLE_PLATFORM_DETECTION"
 
 
-def logins(endpoint: SnowflakeEmulator) -> int:
-    return sum(entry.kind == "login" for entry in endpoint.journal.since())
+def count_logins(emulator: SnowflakeEmulator) -> int:
+    return sum(entry.kind == "login" for entry in emulator.journal.since())
 
 
 async def test_login_verifies_account_user_and_role(
     snowflake: SnowflakeClient, settings: ConnectionSettings, password_settings: ConnectionSettings
 ) -> None:
-    facts = await snowflake.verify(settings)
+    session = await snowflake.verify(settings)
 
-    assert (facts.key, facts.name) == ("AWS_EU_CENTRAL_1.FH00001", "FREEHOLD.DEVSTACK")
-    assert (facts.user, facts.role) == ("OPERATOR", "OPERATOR")
-    assert facts.version
-    assert await snowflake.verify(password_settings) == facts
+    assert (session.key, session.name) == ("AWS_EU_CENTRAL_1.FH00001", "FREEHOLD.DEVSTACK")
+    assert (session.user, session.role) == ("OPERATOR", "OPERATOR")
+    assert session.version
+    assert await snowflake.verify(password_settings) == session
 
 
 async def test_secondary_roles_are_disabled(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    facts = await snowflake.verify(settings.with_role("seer above"))
+    session = await snowflake.verify(settings.with_role("seer above"))
 
-    assert facts.role == "seer above"
-    assert facts.active_secondary_roles == ""
-    assert endpoint.journal.statements("USE SECONDARY ROLES NONE", outcome="ok")
+    assert session.role == "seer above"
+    assert session.active_secondary_roles == ""
+    assert emulator.journal.statements("USE SECONDARY ROLES NONE", outcome="ok")
 
 
 async def test_fixed_session_parameters_override_user_parameters(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     others = ("QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE", "TIMEZONE = 'Asia/Tokyo'", "ABORT_DETACHED_QUERY = FALSE")
     for each in others:
-        endpoint.sql(f"ALTER USER OPERATOR SET {each}", role="ACCOUNTADMIN")
+        emulator.sql(f"ALTER USER OPERATOR SET {each}", role="ACCOUNTADMIN")
 
     rows = (await snowflake.execute(settings, keywords("SHOW PARAMETERS IN SESSION"), TAG)).rows
 
-    told = {str(row["key"]): str(row["value"]).lower() for row in rows}
+    actual = {str(row["key"]): str(row["value"]).lower() for row in rows}
     assert {
         name: str(value).lower() for name, value in session_parameters.FIXED_PARAMETERS.items()
-    }.items() <= told.items()
-    assert told["STATEMENT_TIMEOUT_IN_SECONDS"] == "60"
+    }.items() <= actual.items()
+    assert actual["STATEMENT_TIMEOUT_IN_SECONDS"] == "60"
 
 
 async def test_driver_sends_no_telemetry(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
@@ -88,58 +88,58 @@ import os, sys
 class Watch:
     def find_spec(self, name, *_):
         if name.startswith("snowflake.connector"):
-            print(name, os.environ.get("{UNASKED}"))
+            print(name, os.environ.get("{DISABLE_PLATFORM_DETECTION}"))
 sys.meta_path.insert(0, Watch())
 import freehold.snowflake.driver
 """
-    environment = {name: value for name, value in os.environ.items() if name != UNASKED}
-    told = subprocess.run(
+    environment = {name: value for name, value in os.environ.items() if name != DISABLE_PLATFORM_DETECTION}
+    actual = subprocess.run(
         [sys.executable, "-c", watch],
         env={**environment, "PYTHONPATH": ":".join(sys.path)},
         check=True,
         capture_output=True,
         text=True,
     ).stdout.splitlines()
-    assert "snowflake.connector true" in told
-    assert {line.split()[1] for line in told} == {"true"}
+    assert "snowflake.connector true" in actual
+    assert {line.split()[1] for line in actual} == {"true"}
 
 
 async def test_query_tag_identifies_installation_and_resource(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     await snowflake.execute(settings, keywords("SELECT 1"), TAG)
 
-    (entry,) = endpoint.journal.statements("SELECT 1$")
+    (entry,) = emulator.journal.statements("SELECT 1$")
     assert entry.query_tag == TAG.render("prod")
-    assert {each.query_tag for each in endpoint.journal.statements("^USE")} == {'{"freehold":"prod"}'}
+    assert {each.query_tag for each in emulator.journal.statements("^USE")} == {'{"freehold":"prod"}'}
 
 
 async def test_wrong_password_is_tried_once_and_error_names_secret(
-    snowflake: SnowflakeClient, password_settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, password_settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     wrong = replace(password_settings, credential=Password("Secret team/snowflake, key password", "canary"))
 
-    with pytest.raises(CredentialsRefused, match="Secret team/snowflake, key password") as refusal:
+    with pytest.raises(CredentialsRefused, match="Secret team/snowflake, key password") as error:
         await snowflake.verify(wrong)
 
-    assert refusal.value.number == 390100
-    assert refusal.value.reason == "CredentialsError"
-    assert refusal.value.error_class is ErrorClass.AUTHENTICATION
-    assert "canary" not in str(refusal.value)
-    assert logins(endpoint) == 1
+    assert error.value.number == 390100
+    assert error.value.reason == "CredentialsError"
+    assert error.value.error_class is ErrorClass.AUTHENTICATION
+    assert "canary" not in str(error.value)
+    assert count_logins(emulator) == 1
 
 
 async def test_unregistered_key_error_includes_fingerprint_and_diagnostic_query(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
-    stranger, _ = new_key("Secret team/snowflake, key private_key.pem")
+    unregistered, _ = new_key("Secret team/snowflake, key private_key.pem")
 
-    with pytest.raises(CredentialsRefused) as refusal:
-        await snowflake.verify(replace(settings, credential=stranger))
+    with pytest.raises(CredentialsRefused) as error:
+        await snowflake.verify(replace(settings, credential=unregistered))
 
-    assert refusal.value.number == 390144
-    assert stranger.fingerprint in str(refusal.value)
-    assert re.search(r"SYSTEM\$GET_LOGIN_FAILURE_DETAILS\('[0-9a-f-]{36}'\)", refusal.value.trace)
+    assert error.value.number == 390144
+    assert unregistered.fingerprint in str(error.value)
+    assert re.search(r"SYSTEM\$GET_LOGIN_FAILURE_DETAILS\('[0-9a-f-]{36}'\)", error.value.trace)
 
 
 async def test_disabled_user_error_explains_how_to_enable(
@@ -162,17 +162,17 @@ async def test_missing_warehouse_does_not_fail_login(snowflake: SnowflakeClient,
 
 
 async def test_no_statement_is_sent_if_account_differs_from_verified_account(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    elsewhere = replace(settings, account_key="AWS_US_EAST_1.OTHER")
+    other_account = replace(settings, account_key="AWS_US_EAST_1.OTHER")
 
     with pytest.raises(AccountChanged, match=r"AWS_US_EAST_1\.OTHER"):
-        await snowflake.execute(elsewhere, keywords("CREATE DATABASE X"), TAG)
+        await snowflake.execute(other_account, keywords("CREATE DATABASE X"), TAG)
 
-    assert not endpoint.journal.statements("CREATE DATABASE")
+    assert not emulator.journal.statements("CREATE DATABASE")
 
 
-class Counting:
+class CountingRateLimiter:
     """A rate limiter that counts calls and never waits."""
 
     def __init__(self) -> None:
@@ -185,19 +185,19 @@ class Counting:
 @pytest.mark.parametrize("warehouse", [None, "LATER"])
 @pytest.mark.parametrize("role", [None, "DEPUTY"])
 async def test_session_setup_statements_count_toward_rate_limit(
-    role: str | None, warehouse: str | None, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    role: str | None, warehouse: str | None, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    budget = Counting()
-    async with SnowflakeClient("prod", rate_limiter=budget) as client:
+    limiter = CountingRateLimiter()
+    async with SnowflakeClient("prod", rate_limiter=limiter) as client:
         await client.verify(replace(settings, role=role, warehouse=warehouse))
 
-    assert budget.taken == len(endpoint.journal.statements()) > 2
+    assert limiter.taken == len(emulator.journal.statements()) > 2
 
 
 async def test_session_setup_error_names_user_of_default_role(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="^USE SECONDARY ROLES", action="error"))
+    emulator.faults.add(Fault(match="^USE SECONDARY ROLES", action="error"))
     with pytest.raises(LoginFailed, match="couldn't be set up for the default role of user OPERATOR: "):
         await snowflake.verify(replace(settings, role=None))
 
@@ -241,49 +241,49 @@ async def test_redirect_is_followed_only_to_allowed_hosts(
 ) -> None:
     # NO_PROXY in the pod's environment must not make a host reachable for the driver.
     monkeypatch.setenv("NO_PROXY", "localhost")
-    other = Scripted(answer("200 OK", b"{}"))
-    async with serving(other, certificate if tls else None) as there:
-        location = f"Location: http{'s' if tls else ''}://localhost:{there}/session/v1/login-request"
-        first = Scripted(answer(status, b"", location))
+    other = FixedResponseServer(http_response("200 OK", b"{}"))
+    async with serving(other, certificate if tls else None) as other_port:
+        location = f"Location: http{'s' if tls else ''}://localhost:{other_port}/session/v1/login-request"
+        first = FixedResponseServer(http_response(status, b"", location))
         async with serving(first, certificate) as port:
             with pytest.raises(Unreachable):
                 await snowflake.verify(replace(password_settings, port=port, domains=domains))
 
-    assert (len(first.asked), len(other.asked)) == (1, len(domains))
+    assert (len(first.requests), len(other.requests)) == (1, len(domains))
 
 
 async def test_port_without_tls_is_reported_as_tls_failure(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
-    async def answer(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def respond(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\r\n")
         writer.close()
 
-    async with await asyncio.start_server(answer, "127.0.0.1", 0) as server:
+    async with await asyncio.start_server(respond, "127.0.0.1", 0) as server:
         with pytest.raises(TlsFailed):
             await snowflake.verify(replace(settings, port=server.sockets[0].getsockname()[1]))
 
 
 async def test_concurrent_tasks_log_in_once(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     await asyncio.gather(*(snowflake.execute(settings, keywords("SELECT 1"), TAG) for _ in range(20)))
 
-    assert logins(endpoint) == 1
-    assert len(endpoint.journal.statements("SELECT 1$", outcome="ok")) == 20
+    assert count_logins(emulator) == 1
+    assert len(emulator.journal.statements("SELECT 1$", outcome="ok")) == 20
 
 
 async def test_credential_change_closes_old_session(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     password_settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
 ) -> None:
     await snowflake.verify(settings)
     await snowflake.verify(password_settings)
     await snowflake.verify(settings)
 
-    assert logins(endpoint) == 3
+    assert count_logins(emulator) == 3
 
 
 async def test_secrets_and_statements_are_not_logged(

@@ -23,16 +23,16 @@ from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.tls import Certificate
 from tests.integration.snowflake.conftest import PASSWORD
 
-Handle = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
-GOOD = b'{"access_token":"good","token_type":"Bearer"}'
+ConnectionHandler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
+TOKEN_BODY = b'{"access_token":"good","token_type":"Bearer"}'
 
 
-def answer(status: str, body: bytes = b"", *headers: str) -> bytes:
+def http_response(status: str, body: bytes = b"", *headers: str) -> bytes:
     head = [f"HTTP/1.1 {status}", f"Content-Length: {len(body)}", "Connection: close", *headers]
     return "\r\n".join([*head, "", ""]).encode() + body
 
 
-class Scripted:
+class FixedResponseServer:
     """A connection handler that sends the same response to every request.
 
     Attributes:
@@ -40,18 +40,18 @@ class Scripted:
     """
 
     def __init__(self, response: bytes) -> None:
-        self.asked: list[bytes] = []
+        self.requests: list[bytes] = []
         self._response = response
 
     async def __call__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.asked.append(await reader.read(65536))
+        self.requests.append(await reader.read(65536))
         writer.write(self._response)
         await writer.drain()
         writer.close()
 
 
 @asynccontextmanager
-async def serving(handle: Handle, certificate: Certificate | None = None) -> AsyncIterator[int]:
+async def serving(handle: ConnectionHandler, certificate: Certificate | None = None) -> AsyncIterator[int]:
     """Serve on a free port and yield it. TLS is used if `certificate` is given."""
     context = certificate.server_context() if certificate else None
     async with await asyncio.start_server(handle, "127.0.0.1", 0, ssl=context) as server:
@@ -80,7 +80,7 @@ def session(certificate: Certificate) -> ConnectionSettings:
 
 
 @pytest.mark.parametrize(
-    ("scope", "role", "asked"),
+    ("scope", "role", "expected_scope"),
     [
         (None, "OPERATOR", ["session:role:OPERATOR"]),
         ("api://x/.default", "OPERATOR", ["api://x/.default"]),
@@ -88,65 +88,78 @@ def session(certificate: Certificate) -> ConnectionSettings:
     ],
 )
 async def test_token_request_has_client_credentials_and_role_scope(
-    scope: str | None, role: str | None, asked: list[str], session: ConnectionSettings, certificate: Certificate
+    scope: str | None,
+    role: str | None,
+    expected_scope: list[str],
+    session: ConnectionSettings,
+    certificate: Certificate,
 ) -> None:
-    server = Scripted(answer("200 OK", GOOD))
+    server = FixedResponseServer(http_response("200 OK", TOKEN_BODY))
     async with serving(server, certificate) as port:
         assert await fetch_token(client(port, scope), replace(session, role=role), 5) == "good"
 
-    (request,) = server.asked
+    (request,) = server.requests
     head, _, body = request.decode().partition("\r\n\r\n")
-    proof = base64.b64encode(b"free%3Ahold:canary%25%2F").decode()
-    assert f"Authorization: Basic {proof}" in head
-    assert parse_qs(body) == {"grant_type": ["client_credentials"], **({"scope": asked} if asked else {})}
+    basic_auth = base64.b64encode(b"free%3Ahold:canary%25%2F").decode()
+    assert f"Authorization: Basic {basic_auth}" in head
+    assert parse_qs(body) == {
+        "grant_type": ["client_credentials"],
+        **({"scope": expected_scope} if expected_scope else {}),
+    }
 
 
-ANSWERS = {
+ERROR_RESPONSES = {
     "refused": (
-        answer("401 Unauthorized", b'{"error":"invalid_client"}'),
+        http_response("401 Unauthorized", b'{"error":"invalid_client"}'),
         CredentialsRefused,
         r"401 \(invalid_client\)",
     ),
-    "hidden": (answer("400 Bad Request", b'{"error":"canary%/ is wrong"}'), CredentialsRefused, "status 400; correct"),
-    "not there": (answer("404 Not Found", b"404"), CredentialsRefused, "status 404; correct spec.oauth"),
-    "no token": (answer("200 OK", b"{}"), CredentialsRefused, "no access_token in the answer"),
-    "no JSON": (answer("200 OK", b"<html>"), CredentialsRefused, "no access_token in the answer"),
-    "busy": (answer("503 Service Unavailable", b"busy"), LoginFailed, "status 503"),
-    "too often": (answer("429 Too Many Requests"), LoginFailed, "status 429"),
+    "hidden": (
+        http_response("400 Bad Request", b'{"error":"canary%/ is wrong"}'),
+        CredentialsRefused,
+        "status 400; correct",
+    ),
+    "not there": (http_response("404 Not Found", b"404"), CredentialsRefused, "status 404; correct spec.oauth"),
+    "no token": (http_response("200 OK", b"{}"), CredentialsRefused, "no access_token in the answer"),
+    "no JSON": (http_response("200 OK", b"<html>"), CredentialsRefused, "no access_token in the answer"),
+    "busy": (http_response("503 Service Unavailable", b"busy"), LoginFailed, "status 503"),
+    "too often": (http_response("429 Too Many Requests"), LoginFailed, "status 429"),
     "cut": (b"HTTP/1.1", Unreachable, "no answer from the token endpoint"),
 }
 
 
-@pytest.mark.parametrize(("response", "failure", "message"), ANSWERS.values(), ids=ANSWERS)
+@pytest.mark.parametrize(("response", "failure", "message"), ERROR_RESPONSES.values(), ids=ERROR_RESPONSES)
 async def test_response_without_token_is_reported_without_its_body(
     response: bytes, failure: type[LoginFailed], message: str, session: ConnectionSettings, certificate: Certificate
 ) -> None:
-    server = Scripted(response)
+    server = FixedResponseServer(response)
     async with serving(server, certificate) as port:
-        with pytest.raises(LoginFailed, match=message) as told:
+        with pytest.raises(LoginFailed, match=message) as error_messages:
             await fetch_token(client(port), session, 5)
 
-    assert type(told.value) is failure
-    assert (told.value.error_class is ErrorClass.AUTHENTICATION) is (failure is CredentialsRefused)
-    assert "canary" not in str(told.value)
-    assert len(server.asked) == 1
+    assert type(error_messages.value) is failure
+    assert (error_messages.value.error_class is ErrorClass.AUTHENTICATION) is (failure is CredentialsRefused)
+    assert "canary" not in str(error_messages.value)
+    assert len(server.requests) == 1
 
 
 async def test_token_endpoint_redirect_is_not_followed(session: ConnectionSettings, certificate: Certificate) -> None:
-    elsewhere = Scripted(answer("200 OK", GOOD))
-    async with serving(elsewhere, certificate) as foreign:
-        location = f"Location: https://127.0.0.1:{foreign}/token"
-        async with serving(Scripted(answer("307 Temporary Redirect", b"", location)), certificate) as port:
+    redirect_target = FixedResponseServer(http_response("200 OK", TOKEN_BODY))
+    async with serving(redirect_target, certificate) as target_port:
+        location = f"Location: https://127.0.0.1:{target_port}/token"
+        async with serving(
+            FixedResponseServer(http_response("307 Temporary Redirect", b"", location)), certificate
+        ) as port:
             with pytest.raises(CredentialsRefused, match="redirects aren't followed"):
                 await fetch_token(client(port), session, 5)
 
-    assert elsewhere.asked == []
+    assert redirect_target.requests == []
 
 
 async def test_unreachable_or_untrusted_token_endpoint_has_stable_message(
     session: ConnectionSettings, certificate: Certificate
 ) -> None:
-    async def told(settings: ConnectionSettings, port: int, failure: type[LoginFailed]) -> set[str]:
+    async def error_messages(settings: ConnectionSettings, port: int, failure: type[LoginFailed]) -> set[str]:
         messages = set()
         for _ in range(2):
             with pytest.raises(failure) as failed:
@@ -154,10 +167,10 @@ async def test_unreachable_or_untrusted_token_endpoint_has_stable_message(
             messages.add(str(failed.value))
         return messages
 
-    async with serving(Scripted(answer("200 OK", GOOD)), certificate) as port:
-        (untrusted,) = await told(replace(session, ca_bundle=None), port, TlsFailed)
-    (absent,) = await told(session, port, Unreachable)
-    (unnamed,) = await told(replace(session, proxy=Proxy("http", "nowhere.invalid", 80)), port, Unreachable)
+    async with serving(FixedResponseServer(http_response("200 OK", TOKEN_BODY)), certificate) as port:
+        (untrusted,) = await error_messages(replace(session, ca_bundle=None), port, TlsFailed)
+    (absent,) = await error_messages(session, port, Unreachable)
+    (unnamed,) = await error_messages(replace(session, proxy=Proxy("http", "nowhere.invalid", 80)), port, Unreachable)
     assert re.search(r"/oauth/token failed: .*certificate verify failed.*spec\.caBundle", untrusted)
     assert re.search(r"/oauth/token: .*Connect call failed.*spec\.oauth\.tokenRequestURL", absent)
     assert re.search(r"/oauth/token: .*[Nn]ame.*spec\.proxy", unnamed)
@@ -165,16 +178,16 @@ async def test_unreachable_or_untrusted_token_endpoint_has_stable_message(
 
 
 async def test_unresponsive_token_endpoint_times_out(session: ConnectionSettings, certificate: Certificate) -> None:
-    async def silence(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def never_respond(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await reader.read()
         writer.close()
 
-    async with serving(silence, certificate) as port:
+    async with serving(never_respond, certificate) as port:
         with pytest.raises(Unreachable, match="it took too long"):
             await fetch_token(client(port), session, 0.2)
 
 
-class Tunnel:
+class ConnectProxy:
     """An HTTP CONNECT proxy.
 
     Attributes:
@@ -182,14 +195,14 @@ class Tunnel:
     """
 
     def __init__(self) -> None:
-        self.asked: list[str] = []
+        self.requests: list[str] = []
 
     async def __call__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.asked.append((await reader.readuntil(b"\r\n\r\n")).decode())
-        host, _, port = self.asked[-1].split()[1].rpartition(":")
-        there, back = await asyncio.open_connection(host, int(port))
+        self.requests.append((await reader.readuntil(b"\r\n\r\n")).decode())
+        host, _, port = self.requests[-1].split()[1].rpartition(":")
+        upstream_reader, upstream_writer = await asyncio.open_connection(host, int(port))
         writer.write(b"HTTP/1.1 200 Connection established\r\n\r\n")
-        await asyncio.gather(_pump(reader, back), _pump(there, writer))
+        await asyncio.gather(_pump(reader, upstream_writer), _pump(upstream_reader, writer))
 
 
 async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
@@ -204,39 +217,42 @@ async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> Non
 
 
 async def test_token_request_uses_proxy_unless_bypassed(session: ConnectionSettings, certificate: Certificate) -> None:
-    tunnel = Tunnel()
-    async with serving(Scripted(answer("200 OK", GOOD)), certificate) as port, serving(tunnel) as proxy:
-        through = Proxy("http", "127.0.0.1", proxy, "team", "pa:ss")
+    tunnel = ConnectProxy()
+    async with (
+        serving(FixedResponseServer(http_response("200 OK", TOKEN_BODY)), certificate) as port,
+        serving(tunnel) as proxy,
+    ):
+        proxy_settings = Proxy("http", "127.0.0.1", proxy, "team", "pa:ss")
         for bypass in ("", "example.com", "example.com, 127.0.0.1"):
-            await fetch_token(client(port), replace(session, proxy=replace(through, bypass=bypass)), 5)
+            await fetch_token(client(port), replace(session, proxy=replace(proxy_settings, bypass=bypass)), 5)
 
-    assert [head.splitlines()[0] for head in tunnel.asked] == [f"CONNECT 127.0.0.1:{port} HTTP/1.1"] * 2
-    assert all(f"Basic {base64.b64encode(b'team:pa:ss').decode()}" in head for head in tunnel.asked)
+    assert [head.splitlines()[0] for head in tunnel.requests] == [f"CONNECT 127.0.0.1:{port} HTTP/1.1"] * 2
+    assert all(f"Basic {base64.b64encode(b'team:pa:ss').decode()}" in head for head in tunnel.requests)
 
 
 async def test_snowflake_connection_uses_proxy_unless_bypassed(
-    password_settings: ConnectionSettings, endpoint: SnowflakeEmulator, snowflake: SnowflakeClient
+    password_settings: ConnectionSettings, emulator: SnowflakeEmulator, snowflake: SnowflakeClient
 ) -> None:
-    tunnel = Tunnel()
+    tunnel = ConnectProxy()
     async with serving(tunnel) as port:
-        through = Proxy("http", "127.0.0.1", port, "team", "pa:ss")
-        await snowflake.verify(replace(password_settings, proxy=through))
-        await snowflake.verify(replace(password_settings, proxy=replace(through, bypass="127.0.0.1")))
+        proxy_settings = Proxy("http", "127.0.0.1", port, "team", "pa:ss")
+        await snowflake.verify(replace(password_settings, proxy=proxy_settings))
+        await snowflake.verify(replace(password_settings, proxy=replace(proxy_settings, bypass="127.0.0.1")))
         await snowflake._pool.close()
 
-    (head,) = tunnel.asked
-    assert f"CONNECT 127.0.0.1:{endpoint.port}" in head
+    (head,) = tunnel.requests
+    assert f"CONNECT 127.0.0.1:{emulator.port}" in head
     assert f"Basic {base64.b64encode(b'team:pa:ss').decode()}" in head
 
 
 async def test_proxy_rejection_is_reported_and_proxy_never_sees_password(
     password_settings: ConnectionSettings, snowflake: SnowflakeClient
 ) -> None:
-    closed = Scripted(answer("407 Proxy Authentication Required"))
+    closed = FixedResponseServer(http_response("407 Proxy Authentication Required"))
     async with serving(closed) as port:
-        through = Proxy("http", "127.0.0.1", port, "team", "canary")
+        proxy_settings = Proxy("http", "127.0.0.1", port, "team", "canary")
         with pytest.raises(Unreachable, match="proxy") as failure:
-            await snowflake.verify(replace(password_settings, proxy=through))
+            await snowflake.verify(replace(password_settings, proxy=proxy_settings))
 
-    assert "canary" not in str(failure.value) + repr(through)
-    assert not any(PASSWORD.encode() in request for request in closed.asked)
+    assert "canary" not in str(failure.value) + repr(proxy_settings)
+    assert not any(PASSWORD.encode() in request for request in closed.requests)

@@ -18,7 +18,7 @@ from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from tests.integration.snowflake.conftest import TAG
 
 
-class Observer:
+class BoundObserver:
     """Observes objects with fixed connection settings."""
 
     def __init__(self, snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
@@ -32,67 +32,69 @@ class Observer:
 
 
 @pytest.fixture
-def observe(snowflake: SnowflakeClient, settings: ConnectionSettings) -> Observer:
-    return Observer(snowflake, settings)
+def observe(snowflake: SnowflakeClient, settings: ConnectionSettings) -> BoundObserver:
+    return BoundObserver(snowflake, settings)
 
 
-async def test_exact_name_is_selected_when_like_matches_more(observe: Observer, endpoint: SnowflakeEmulator) -> None:
+async def test_exact_name_is_selected_when_like_matches_more(
+    observe: BoundObserver, emulator: SnowflakeEmulator
+) -> None:
     for name in ("A_B", "AXB", "a_b"):
-        endpoint.sql(f"CREATE DATABASE \"{name}\" COMMENT = '{name}'", role="OPERATOR")
+        emulator.sql(f"CREATE DATABASE \"{name}\" COMMENT = '{name}'", role="OPERATOR")
 
-    found = await observe("Database", "A_B")
+    observation = await observe("Database", "A_B")
 
-    assert found is not None
-    assert (found.row["name"], found.row["comment"]) == ("A_B", "A_B")
-    assert found.parameters is None
+    assert observation is not None
+    assert (observation.row["name"], observation.row["comment"]) == ("A_B", "A_B")
+    assert observation.parameters is None
 
 
 @pytest.mark.parametrize("name", ["it's", "100%", "back\\slash", 'quo"te', "dots.in.it", "ÜNICODE ☃"])
 async def test_object_is_found_regardless_of_special_characters(
-    name: str, observe: Observer, endpoint: SnowflakeEmulator
+    name: str, observe: BoundObserver, emulator: SnowflakeEmulator
 ) -> None:
     quoted = name.replace('"', '""')
-    endpoint.sql(f'CREATE DATABASE "{quoted}"', role="OPERATOR")
-    endpoint.sql(f'CREATE SCHEMA "{quoted}"."{quoted}"', role="OPERATOR")
+    emulator.sql(f'CREATE DATABASE "{quoted}"', role="OPERATOR")
+    emulator.sql(f'CREATE SCHEMA "{quoted}"."{quoted}"', role="OPERATOR")
 
     assert await observe("Database", name, depth="deep") is not None
     assert await observe("Schema", name, name, depth="deep") is not None
 
 
 async def test_deep_observation_adds_parameters_with_level_and_details(
-    observe: Observer, endpoint: SnowflakeEmulator
+    observe: BoundObserver, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.sql("CREATE DATABASE D DATA_RETENTION_TIME_IN_DAYS = 3", role="OPERATOR")
+    emulator.sql("CREATE DATABASE D DATA_RETENTION_TIME_IN_DAYS = 3", role="OPERATOR")
 
-    found = await observe("Database", "D", depth="deep")
+    observation = await observe("Database", "D", depth="deep")
 
-    assert found is not None
-    assert found.parameters is not None
-    assert found.parameters["DATA_RETENTION_TIME_IN_DAYS"] == Parameter("3", "DATABASE")
-    assert found.parameters["LOG_LEVEL"].level == ""
-    assert found.details is not None
-    assert found.details["replication"] == ()
-    assert found.details.keys() == {"account", "replication"}
+    assert observation is not None
+    assert observation.parameters is not None
+    assert observation.parameters["DATA_RETENTION_TIME_IN_DAYS"] == Parameter("3", "DATABASE")
+    assert observation.parameters["LOG_LEVEL"].level == ""
+    assert observation.details is not None
+    assert observation.details["replication"] == ()
+    assert observation.details.keys() == {"account", "replication"}
 
 
 async def test_role_without_describe_privilege_still_gets_row(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     for statement in ("CREATE DATABASE THEIRS", "CREATE TABLE THEIRS.PUBLIC.T (A INT)"):
-        endpoint.sql(statement, role="ACCOUNTADMIN")
+        emulator.sql(statement, role="ACCOUNTADMIN")
     table = KINDS["Table"]
 
-    found = await snowflake.observe(
+    observation = await snowflake.observe(
         settings.with_role("SEER"), table, table.target(("THEIRS", "PUBLIC", "T")), "deep", TAG, details=["columns"]
     )
 
-    assert found is not None
-    assert (found.owner, found.details) == ("ACCOUNTADMIN", None)
-    assert found.unreadable.startswith("002003")
+    assert observation is not None
+    assert (observation.owner, observation.details) == ("ACCOUNTADMIN", None)
+    assert observation.unreadable.startswith("002003")
 
 
 async def test_view_broken_by_table_change_is_observed_and_reported(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     for statement in (
         "CREATE DATABASE D",
@@ -100,43 +102,45 @@ async def test_view_broken_by_table_change_is_observed_and_reported(
         "CREATE VIEW D.PUBLIC.V AS SELECT * FROM D.PUBLIC.T",
         "ALTER TABLE D.PUBLIC.T ADD COLUMN B INT",
     ):
-        endpoint.sql(statement, role="OPERATOR")
+        emulator.sql(statement, role="OPERATOR")
     view = KINDS["View"]
 
-    found = await snowflake.observe(settings, view, view.target(("D", "PUBLIC", "V")), "deep", TAG, details=["columns"])
+    observation = await snowflake.observe(
+        settings, view, view.target(("D", "PUBLIC", "V")), "deep", TAG, details=["columns"]
+    )
 
-    assert found is not None
-    assert (found.row["is_secure"], found.details) == ("false", {})
-    assert found.broken.startswith("002057")
-    assert view.ailment(found) == found.broken
+    assert observation is not None
+    assert (observation.row["is_secure"], observation.details) == ("false", {})
+    assert observation.broken.startswith("002057")
+    assert view.ailment(observation) == observation.broken
 
 
-async def test_missing_object_returns_none(observe: Observer) -> None:
+async def test_missing_object_returns_none(observe: BoundObserver) -> None:
     assert await observe("Warehouse", "NO_SUCH") is None
 
 
 async def test_observations_in_one_scope_share_cached_show(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 4)
-    endpoint.sql("CREATE DATABASE D", role="OPERATOR")
+    emulator.sql("CREATE DATABASE D", role="OPERATOR")
     names = ["a", "it's", "T1", "T10", "T100", "T2", "Ü%_", "Z"]
     for number, name in enumerate(names):
-        endpoint.sql(f"CREATE TABLE D.PUBLIC.\"{name}\" (A INT) COMMENT = '{number}'", role="OPERATOR")
+        emulator.sql(f"CREATE TABLE D.PUBLIC.\"{name}\" (A INT) COMMENT = '{number}'", role="OPERATOR")
     table, now = KINDS["Table"], time.monotonic()
 
     async def observe(name: str, depth: Depth = "shallow") -> Observation | None:
         target = table.target(("D", "PUBLIC", name))
         return await snowflake.observe(settings, table, target, depth, TAG, details=["columns"], not_before=now)
 
-    found = [await observe(name) for name in (*names, *names)]
+    observation = [await observe(name) for name in (*names, *names)]
 
-    assert [each and each.row["comment"] for each in found] == [str(number) for number in range(len(names))] * 2
-    assert [each and each.cached for each in found] == [False] + [True] * (2 * len(names) - 1)
-    assert [entry.text for entry in endpoint.journal.statements("SHOW TABLES")] == [
+    assert [each and each.row["comment"] for each in observation] == [str(number) for number in range(len(names))] * 2
+    assert [each and each.cached for each in observation] == [False] + [True] * (2 * len(names) - 1)
+    assert [entry.text for entry in emulator.journal.statements("SHOW TABLES")] == [
         'SHOW TABLES LIKE \'a\' IN SCHEMA "D"."PUBLIC"',
         'SHOW TABLES IN SCHEMA "D"."PUBLIC" LIMIT 4',
         'SHOW TABLES IN SCHEMA "D"."PUBLIC" LIMIT 4 FROM \'T2\'',
@@ -147,10 +151,10 @@ async def test_observations_in_one_scope_share_cached_show(
     assert deep.details is not None
     assert (deep.cached, deep.details["columns"][0]["name"]) == (True, "A")
     assert await observe("z") is None
-    assert endpoint.journal.statements("SHOW TABLES")[-1].text.startswith("SHOW TABLES LIKE 'z'")
+    assert emulator.journal.statements("SHOW TABLES")[-1].text.startswith("SHOW TABLES LIKE 'z'")
 
 
-async def test_missing_parent_raises_missing_error(observe: Observer) -> None:
+async def test_missing_parent_raises_missing_error(observe: BoundObserver) -> None:
     with pytest.raises(SnowflakeError) as failure:
         await observe("Schema", "NO_SUCH", "S")
 
@@ -158,9 +162,9 @@ async def test_missing_parent_raises_missing_error(observe: Observer) -> None:
 
 
 async def test_truncated_show_is_incomplete_only_without_matching_row(
-    observe: Observer, endpoint: SnowflakeEmulator, monkeypatch: pytest.MonkeyPatch
+    observe: BoundObserver, emulator: SnowflakeEmulator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    endpoint.sql("CREATE DATABASE AXB", role="OPERATOR")
+    emulator.sql("CREATE DATABASE AXB", role="OPERATOR")
     monkeypatch.setattr(scopes, "SHOW_ROW_LIMIT", 1)
 
     assert await observe("Database", "AXB") is not None
@@ -169,38 +173,38 @@ async def test_truncated_show_is_incomplete_only_without_matching_row(
 
 
 @pytest.mark.parametrize(
-    ("role", "verdict"), [("OPERATOR", False), ("SEER", True), ("seer above", True), ("DEPUTY", True)]
+    ("role", "expected"), [("OPERATOR", False), ("SEER", True), ("seer above", True), ("DEPUTY", True)]
 )
 async def test_role_sees_all_through_direct_or_inherited_grant(
-    role: str, verdict: bool, snowflake: SnowflakeClient, settings: ConnectionSettings
+    role: str, expected: bool, snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
-    assert await snowflake.can_see_all_objects(settings.with_role(role), TAG) is verdict
+    assert await snowflake.can_see_all_objects(settings.with_role(role), TAG) is expected
 
 
 async def test_default_role_is_checked_when_no_role_is_configured(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     assert not await snowflake.can_see_all_objects(replace(settings, role=None), TAG)
-    assert endpoint.journal.statements('SHOW GRANTS TO ROLE "OPERATOR"')
+    assert emulator.journal.statements('SHOW GRANTS TO ROLE "OPERATOR"')
 
 
 async def test_grants_of_large_role_are_not_listed_for_every_check(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     seer = settings.with_role("SEER")
-    endpoint.sql("GRANT CREATE ROLE ON ACCOUNT TO ROLE SEER", role="ACCOUNTADMIN")
+    emulator.sql("GRANT CREATE ROLE ON ACCOUNT TO ROLE SEER", role="ACCOUNTADMIN")
     for number in range(visibility.LARGE_ROLE_GRANTS):
-        endpoint.sql(f"CREATE ROLE OWNED_{number}", role="SEER")
+        emulator.sql(f"CREATE ROLE OWNED_{number}", role="SEER")
     assert all([await snowflake.can_see_all_objects(seer, TAG) for _ in range(3)])
-    assert len(endpoint.journal.statements('SHOW GRANTS TO ROLE "SEER"')) == 1
-    endpoint.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
+    assert len(emulator.journal.statements('SHOW GRANTS TO ROLE "SEER"')) == 1
+    emulator.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
     assert not await snowflake.can_see_all_objects(seer, TAG)
 
 
 async def test_revoked_privilege_no_longer_proves_absence(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     seer = settings.with_role("SEER")
     assert await snowflake.can_see_all_objects(seer, TAG)
-    endpoint.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
+    emulator.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
     assert not await snowflake.can_see_all_objects(seer, TAG)

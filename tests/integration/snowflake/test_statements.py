@@ -18,7 +18,7 @@ from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import keywords
 from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
-from tests.integration.snowflake.conftest import TAG, Clock
+from tests.integration.snowflake.conftest import TAG, ManualClock
 
 
 async def test_rows_have_lowercase_keys_and_utc_millisecond_timestamps(
@@ -62,22 +62,22 @@ async def test_error_has_server_number_and_class(
     kind: ErrorClass,
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
 ) -> None:
-    endpoint.sql("CREATE DATABASE FOREIGN", role="SYSADMIN")
-    endpoint.sql("GRANT USAGE ON DATABASE FOREIGN TO ROLE OPERATOR", role="SYSADMIN")
+    emulator.sql("CREATE DATABASE FOREIGN", role="SYSADMIN")
+    emulator.sql("GRANT USAGE ON DATABASE FOREIGN TO ROLE OPERATOR", role="SYSADMIN")
     await snowflake.execute(settings, keywords("CREATE DATABASE TAKEN"), TAG)
 
-    with pytest.raises(SnowflakeError) as refusal:
+    with pytest.raises(SnowflakeError) as error:
         await snowflake.execute(settings, keywords(statement), TAG)
 
-    assert (refusal.value.number, refusal.value.error_class) == (number, kind)
-    assert refusal.value.query_id
-    assert not isinstance(refusal.value, OutcomeUnknown)
+    assert (error.value.number, error.value.error_class) == (number, kind)
+    assert error.value.query_id
+    assert not isinstance(error.value, OutcomeUnknown)
 
 
 async def test_error_keeps_session_and_leaves_no_driver_messages(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     for _ in range(3):
         with pytest.raises(SnowflakeError):
@@ -85,56 +85,56 @@ async def test_error_keeps_session_and_leaves_no_driver_messages(
 
     async with snowflake._pool.session(settings) as session:
         assert session.connection._connection.messages == []
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 1
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 1
 
 
 @pytest.mark.parametrize("action", ["drop-before", "drop-after"])
 async def test_dropped_connection_leaves_outcome_unknown_without_retry(
-    action: str, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    action: str, snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault.model_validate({"match": "CREATE DATABASE", "action": action}))
+    emulator.faults.add(Fault.model_validate({"match": "CREATE DATABASE", "action": action}))
 
     with pytest.raises(OutcomeUnknown):
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
 
     rows = (await snowflake.execute(settings, keywords("SHOW DATABASES LIKE 'D'"), TAG)).rows
     assert len(rows) == (action == "drop-after")
-    assert len(endpoint.journal.statements("CREATE DATABASE D")) <= 1
+    assert len(emulator.journal.statements("CREATE DATABASE D")) <= 1
 
 
 @pytest.mark.parametrize("status", [429, 503])
 async def test_driver_does_not_retry_statement_after_http_error(
-    status: Literal[429, 503], snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    status: Literal[429, 503], snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     await snowflake.verify(settings)
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="http", status=status))
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="http", status=status))
 
     with pytest.raises(OutcomeUnknown):
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
 
-    assert not endpoint.journal.statements("CREATE DATABASE D")
+    assert not emulator.journal.statements("CREATE DATABASE D")
 
 
 async def test_tasks_sharing_session_get_their_own_rows(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.1, times=None))
+    emulator.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.1, times=None))
 
-    async def ask(number: int) -> object:
+    async def select(number: int) -> object:
         ((value,),) = [
             row.values() for row in (await snowflake.execute(settings, keywords(f"SELECT {number}"), TAG)).rows
         ]
         return value
 
-    assert await asyncio.gather(*(ask(number) for number in range(20))) == list(range(20))
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 1
+    assert await asyncio.gather(*(select(number) for number in range(20))) == list(range(20))
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 1
 
 
 @pytest.mark.parametrize("number", [603, 604, 630])
 async def test_ambiguous_error_leaves_outcome_unknown(
-    number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="CREATE", action="error", number=number, sqlstate="57014"))
+    emulator.faults.add(Fault(match="CREATE", action="error", number=number, sqlstate="57014"))
 
     with pytest.raises(OutcomeUnknown) as failure:
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
@@ -145,112 +145,112 @@ async def test_ambiguous_error_leaves_outcome_unknown(
 async def test_hanging_statement_is_aborted_by_client(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(driver, "TIMEOUT_GRACE_SECONDS", 0.5 - STATEMENT_TIMEOUT.total_seconds())
     await snowflake.verify(settings)
-    endpoint.faults.add(Fault(match="CREATE", action="hang"))
+    emulator.faults.add(Fault(match="CREATE", action="hang"))
 
     with pytest.raises(OutcomeUnknown, match=r"within 0\.5 s"):
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
 
-    await endpoint.journal.wait_for(lambda journal: bool(journal.statements("CREATE DATABASE", outcome="000604")))
+    await emulator.journal.wait_for(lambda journal: bool(journal.statements("CREATE DATABASE", outcome="000604")))
 
 
 @pytest.mark.parametrize(
-    ("limit", "of_the_provider", "holds"),
+    ("limit", "provider_limit", "expected"),
     [(None, None, 60), (300, None, 300), (30, None, 60), (300, 20, 20)],
     ids=["usual", "longer", "never shorter", "never longer than the provider's"],
 )
 async def test_statement_timeout_can_be_extended_up_to_provider_limit(
     limit: int | None,
-    of_the_provider: int | None,
-    holds: int,
+    provider_limit: int | None,
+    expected: int,
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
 ) -> None:
-    if of_the_provider:
-        settings = replace(settings, statement_timeout=timedelta(seconds=of_the_provider))
-    asked = keywords("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT_IN_SECONDS' IN SESSION")
+    if provider_limit:
+        settings = replace(settings, statement_timeout=timedelta(seconds=provider_limit))
+    statement = keywords("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT_IN_SECONDS' IN SESSION")
     longer = timedelta(seconds=limit) if limit else None
-    (row,) = (await snowflake.execute(settings, asked, TAG, timeout=longer)).rows
-    assert row["value"] == str(holds)
+    (row,) = (await snowflake.execute(settings, statement, TAG, timeout=longer)).rows
+    assert row["value"] == str(expected)
 
 
 async def test_extended_timeout_delays_client_abort(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEmulator,
+    emulator: SnowflakeEmulator,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     await snowflake.verify(settings)
     monkeypatch.setattr(driver, "TIMEOUT_GRACE_SECONDS", 0.5 - 300)
-    endpoint.faults.add(Fault(match="CREATE", action="hang"))
+    emulator.faults.add(Fault(match="CREATE", action="hang"))
 
     with pytest.raises(OutcomeUnknown, match=r"within 0\.5 s"):
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG, timeout=timedelta(seconds=300))
 
 
 async def test_canceling_task_aborts_only_its_statement(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="CREATE DATABASE HANGS", action="hang"))
-    endpoint.faults.add(Fault(match="CREATE DATABASE SLOW", action="delay", seconds=0.5))
+    emulator.faults.add(Fault(match="CREATE DATABASE HANGS", action="hang"))
+    emulator.faults.add(Fault(match="CREATE DATABASE SLOW", action="delay", seconds=0.5))
     hanging = asyncio.create_task(snowflake.execute(settings, keywords("CREATE DATABASE HANGS"), TAG))
     slow = asyncio.create_task(snowflake.execute(settings, keywords("CREATE DATABASE SLOW"), TAG))
-    await endpoint.journal.wait_for(lambda journal: len(journal.statements("CREATE DATABASE")) == 2)
+    await emulator.journal.wait_for(lambda journal: len(journal.statements("CREATE DATABASE")) == 2)
 
     hanging.cancel()
 
     await slow
     with pytest.raises(asyncio.CancelledError):
         await hanging
-    await endpoint.journal.wait_for(lambda journal: bool(journal.statements("HANGS", outcome="000604")))
+    await emulator.journal.wait_for(lambda journal: bool(journal.statements("HANGS", outcome="000604")))
 
 
 async def test_long_statement_is_polled_until_finished(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=0.6))
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=0.6))
 
     await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
 
-    assert endpoint.journal.statements("CREATE DATABASE D", outcome="ok")
+    assert emulator.journal.statements("CREATE DATABASE D", outcome="ok")
 
 
 async def test_expired_session_token_is_renewed_without_login(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, clock: Clock
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator, clock: ManualClock
 ) -> None:
     await snowflake.verify(settings)
     clock.now += 3700
 
     await asyncio.gather(*(snowflake.execute(settings, keywords("SELECT 1"), TAG) for _ in range(5)))
 
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 1
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 1
 
 
 @pytest.mark.parametrize("number", [390111, 390114, 390318])
 async def test_read_is_retried_on_new_session_after_session_ends(
-    number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     await snowflake.verify(settings)
-    endpoint.faults.add(Fault(match="CURRENT_TIMESTAMP", action="error", number=number, sqlstate="08001"))
+    emulator.faults.add(Fault(match="CURRENT_TIMESTAMP", action="error", number=number, sqlstate="08001"))
 
     await snowflake.current_time(settings, TAG)
 
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 2
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 2
 
 
 async def test_write_is_not_retried_after_session_ends_and_next_statement_logs_in(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
-    endpoint.faults.add(Fault(match="CREATE DATABASE", action="error", number=390114, sqlstate="08001"))
+    emulator.faults.add(Fault(match="CREATE DATABASE", action="error", number=390114, sqlstate="08001"))
 
     with pytest.raises(SnowflakeError) as failure:
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
     await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
 
     assert failure.value.error_class is ErrorClass.SESSION
-    assert [entry.outcome for entry in endpoint.journal.statements("CREATE DATABASE D")][-1] == "ok"
-    assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 2
+    assert [entry.outcome for entry in emulator.journal.statements("CREATE DATABASE D")][-1] == "ok"
+    assert sum(entry.kind == "login" for entry in emulator.journal.since()) == 2

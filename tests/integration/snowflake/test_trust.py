@@ -16,9 +16,9 @@ from freehold.snowflake.oauth import fetch_token
 from freehold.snowflake.settings import ConnectionSettings
 from freehold_devstack.snowflake.tls import Certificate, issue
 from tests.integration.snowflake.conftest import PASSWORD
-from tests.integration.snowflake.test_oauth import GOOD, Scripted, answer, serving
+from tests.integration.snowflake.test_oauth import TOKEN_BODY, FixedResponseServer, http_response, serving
 
-LOGIN = f"""
+LOGIN_SCRIPT = f"""
 import asyncio, sys
 from freehold.snowflake.client import Snowflake
 from freehold.snowflake.credentials import Password
@@ -36,58 +36,62 @@ asyncio.run(login())
 
 
 @pytest.fixture
-def stranger(tmp_path: Path) -> str:
+def other_ca(tmp_path: Path) -> str:
     """Return a CA certificate, in PEM format, that is unrelated to the emulator's CA."""
     return Path(issue(tmp_path, ["localhost"]).ca).read_text()
 
 
 @pytest.fixture
-def store(trusted: bool, certificate: Certificate, stranger: str, tmp_path: Path) -> str:
+def trust_store(trusted: bool, certificate: Certificate, other_ca: str, tmp_path: Path) -> str:
     """Write a system trust store with either the emulator's CA or the unrelated CA."""
     path = tmp_path / "store.pem"
-    path.write_text(Path(certificate.ca).read_text() if trusted else stranger)
+    path.write_text(Path(certificate.ca).read_text() if trusted else other_ca)
     return str(path)
 
 
-@pytest.mark.parametrize(("trusted", "told"), [(True, "OPERATOR"), (False, "TlsFailed")])
+@pytest.mark.parametrize(("trusted", "expected"), [(True, "OPERATOR"), (False, "TlsFailed")])
 async def test_snowflake_is_verified_with_system_trust_store_without_ca_bundle(
-    told: str, settings: ConnectionSettings, store: str
+    expected: str, settings: ConnectionSettings, trust_store: str
 ) -> None:
     # Use a subprocess, because the driver loads the system trust store only once.
     process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-c", LOGIN, str(settings.port)),
-        env={"PYTHONPATH": ":".join(sys.path), "SSL_CERT_FILE": store},
+        *(sys.executable, "-c", LOGIN_SCRIPT, str(settings.port)),
+        env={"PYTHONPATH": ":".join(sys.path), "SSL_CERT_FILE": trust_store},
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
     )
     async with asyncio.timeout(30):
         output, _ = await process.communicate()
 
-    assert told in output.decode()
+    assert expected in output.decode()
 
 
 @pytest.mark.parametrize("trusted", [True, False])
 async def test_token_endpoint_is_verified_with_system_trust_store_without_ca_bundle(
-    trusted: bool, settings: ConnectionSettings, certificate: Certificate, store: str, monkeypatch: pytest.MonkeyPatch
+    trusted: bool,
+    settings: ConnectionSettings,
+    certificate: Certificate,
+    trust_store: str,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setenv("SSL_CERT_FILE", store)
-    async with serving(Scripted(answer("200 OK", GOOD)), certificate) as port:
+    monkeypatch.setenv("SSL_CERT_FILE", trust_store)
+    async with serving(FixedResponseServer(http_response("200 OK", TOKEN_BODY)), certificate) as port:
         client = ClientCredentials("Secret", "freehold", "secret", f"https://127.0.0.1:{port}/token", None)
-        asking = fetch_token(client, replace(settings, ca_bundle=None), 5)
+        request = fetch_token(client, replace(settings, ca_bundle=None), 5)
         if trusted:
-            assert await asking == "good"
+            assert await request == "good"
         else:
             with pytest.raises(TlsFailed):
-                await asking
+                await request
 
 
 async def test_ca_bundle_replaces_system_trust_store(
     settings: ConnectionSettings,
     certificate: Certificate,
-    stranger: str,
+    other_ca: str,
     snowflake: SnowflakeClient,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(certificate.ca))
     with pytest.raises(TlsFailed):
-        await snowflake.verify(replace(settings, ca_bundle=stranger))
+        await snowflake.verify(replace(settings, ca_bundle=other_ca))

@@ -11,16 +11,16 @@ from dataclasses import dataclass
 import pytest
 
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
-from freehold_devstack.processes import until
+from freehold_devstack.pki import LocalCA
+from freehold_devstack.processes import wait_until
 from freehold_devstack.snowflake.issuer import Issuer
 from freehold_devstack.snowflake.tls import issue
 from tests.harness.chart import install_without_pods, register_webhook
-from tests.harness.controllers import START_SECONDS, Controller
-from tests.harness.endpoint import Endpoint
+from tests.harness.controllers import START_SECONDS, ControllerProcess
+from tests.harness.endpoint import EmulatorProcess
 from tests.integration.controllers.tenant import Tenant
-from tests.integration.telemetry.others import Collector, Proxy, TokenEndpoint, serving
-from tests.integration.webhook.harness import Site, WebhookProcess
+from tests.integration.telemetry.others import RejectingProxy, TokenEndpoint, TraceCollector, serving
+from tests.integration.webhook.harness import WebhookDeployment, WebhookProcess
 
 PASSWORD = secrets.token_hex(12)
 """Password of ANNA, who has all privileges that the tests need."""
@@ -42,7 +42,7 @@ SEED = {
 
 
 @dataclass(frozen=True)
-class World:
+class TelemetryEnvironment:
     """The processes under test and the servers that they connect to.
 
     Attributes:
@@ -54,7 +54,7 @@ class World:
     """
 
     tenant: Tenant
-    controllers: tuple[Controller, ...]
+    controllers: tuple[ControllerProcess, ...]
     webhook: WebhookProcess
     traces: list[bytes]
     workload_token: str
@@ -72,59 +72,64 @@ def control_plane() -> Iterator[ControlPlane]:
 
 
 @pytest.fixture(scope="package")
-def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
-    started = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
+def emulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmulatorProcess]:
+    started = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
     yield started
     started.stop()
 
 
 @pytest.fixture(scope="package")
-def world(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
+def env(
+    control_plane: ControlPlane, emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[TelemetryEnvironment]:
     folder = tmp_path_factory.mktemp("telemetry")
     certificate = issue(folder / "tls", ["127.0.0.1"])
     traces: list[bytes] = []
     workload_token = Issuer("https://kubernetes.test").token(sub="system:serviceaccount:freehold:freehold-account")
     (folder / "token").write_text(workload_token)
     access_token = secrets.token_hex(12)
-    collector = type("Collecting", (Collector,), {"received": traces})
+    collector = type("Collecting", (TraceCollector,), {"received": traces})
     tokens = type("Giving", (TokenEndpoint,), {"token": access_token})
     namespace = "telemetry"
-    tenant = Tenant(control_plane, endpoint, namespace).create_namespace()
+    tenant = Tenant(control_plane, emulator, namespace).create_namespace()
     with (
         serving(collector) as collector_port,
         serving(tokens, certificate.server_context()) as token_port,
-        serving(Proxy) as proxy_port,
+        serving(RejectingProxy) as proxy_port,
         ExitStack() as stack,
     ):
         options = (
-            f"--allowed-hosts={endpoint.host}:{endpoint.port},127.0.0.1",
+            f"--allowed-hosts={emulator.host}:{emulator.port},127.0.0.1",
             f"--workload-identity-namespaces={namespace}",
             "--log-level=debug",
             "--log-format=json",
         )
-        own = ("--sql-statements", f"--workload-identity-token={folder / 'token'}")
+        controller_options = ("--sql-statements", f"--workload-identity-token={folder / 'token'}")
         controllers = tuple(
-            Controller(control_plane, domain, folder, *options, *own) for domain in ("account", "schema")
+            ControllerProcess(control_plane, domain, folder, *options, *controller_options)
+            for domain in ("account", "schema")
         )
-        site = Site(control_plane, "freehold", Authority(), folder)
-        stack.callback(site.close)
-        site.mount(site.issue())
+        deployment = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
+        stack.callback(deployment.close)
+        deployment.mount(deployment.issue())
         # Set these only during startup, so that later processes of this worker do not inherit them.
         with pytest.MonkeyPatch.context() as environment:
             environment.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", f"http://127.0.0.1:{collector_port}")
             environment.setenv("OTEL_BSP_SCHEDULE_DELAY", "200")
-            environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", endpoint.host)
-            webhook = site.replica(*options, "--drain=0.5")
+            environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", emulator.host)
+            webhook = deployment.start_replica(*options, "--drain=0.5")
             for each in controllers:
-                each.begin()
+                each.launch()
                 stack.callback(each.kill)
-        register_webhook(control_plane, webhook.url, site.authority.pair.certificate)
+        register_webhook(control_plane, webhook.url, deployment.authority.pair.certificate)
         for each in controllers:
-            each.ready()
-        until(lambda: asyncio.run(webhook.ready()), START_SECONDS, "the webhook to be ready", webhook.log.read_text)
-        tenant.provide("ANNA", PASSWORD)
-        tenant.ready("providerconfig", "default")
-        yield World(
+            each.wait_ready()
+        wait_until(
+            lambda: asyncio.run(webhook.ready()), START_SECONDS, "the webhook to be ready", webhook.log.read_text
+        )
+        tenant.setup_provider("ANNA", PASSWORD)
+        tenant.wait_ready("providerconfig", "default")
+        yield TelemetryEnvironment(
             tenant=tenant,
             controllers=controllers,
             webhook=webhook,

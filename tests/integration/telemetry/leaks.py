@@ -13,7 +13,7 @@ from freehold.kinds.resources import RESOURCES
 from freehold.kinds.secret_inputs import SecretKeyReference
 from freehold.kube.objects import LEASES
 from freehold.kube.transport import build_url
-from tests.integration.telemetry.conftest import World
+from tests.integration.telemetry.conftest import TelemetryEnvironment
 
 
 def canary() -> str:
@@ -21,31 +21,31 @@ def canary() -> str:
     return f"Ab1{secrets.token_hex(12)}"
 
 
-def forms(secret: bytes) -> Iterator[bytes]:
+def encodings(secret: bytes) -> Iterator[bytes]:
     """Yield a secret and its base64 fragments at each of the three byte alignments."""
     yield secret
-    for lead in range(3):
-        yield base64.b64encode(bytes(lead) + secret)[4 if lead else 0 : -4]
+    for padding in range(3):
+        yield base64.b64encode(bytes(padding) + secret)[4 if padding else 0 : -4]
 
 
-def references(model: type[Model], place: str = "") -> Iterator[str]:
+def secret_reference_paths(model: type[Model], prefix: str = "") -> Iterator[str]:
     """Yield the paths of a model's fields that refer to a Secret key."""
     for attribute, info in model.model_fields.items():
-        name = f"{place}{info.alias or attribute}"
+        name = f"{prefix}{info.alias or attribute}"
         inner = nested_model(info.annotation)
         if inner is SecretKeyReference:
             yield name
         elif inner is not None:
-            yield from references(inner, f"{name}.")
+            yield from secret_reference_paths(inner, f"{name}.")
 
 
-def left(world: World) -> Iterator[tuple[str, bytes]]:
+def collect_outputs(env: TelemetryEnvironment) -> Iterator[tuple[str, bytes]]:
     """Yield (destination, content) for all output of the processes."""
-    tenant = world.tenant
-    for controller in world.controllers:
+    tenant = env.tenant
+    for controller in env.controllers:
         yield controller.log.name, controller.log.read_bytes()
         yield f"metrics of {controller.log.name}", controller.metrics().encode()
-    yield "the webhook's log", world.webhook.log.read_bytes()
+    yield "the webhook's log", env.webhook.log.read_bytes()
     api = tenant.control_plane.api
     yield "events", api.request("GET", "/apis/events.k8s.io/v1/events").data
     yield "leases", api.request("GET", build_url(LEASES, None)).data
@@ -55,19 +55,21 @@ def left(world: World) -> Iterator[tuple[str, bytes]]:
             # The spec is written by the user, not by Freehold.
             each["spec"] = {}
         yield resource.path.plural, json.dumps(listed).encode()
-    yield "traces", b"".join(world.traces)
-    yield "query tags", "".join(entry.query_tag for entry in tenant.endpoint.since()).encode()
+    yield "traces", b"".join(env.traces)
+    yield "query tags", "".join(entry.query_tag for entry in tenant.emulator.since()).encode()
 
 
-def search(told: Mapping[str, bytes], planted: Mapping[str, str]) -> None:
+def assert_no_leaks(outputs: Mapping[str, bytes], planted: Mapping[str, str]) -> None:
     """Assert that no output contains a planted secret.
 
     Args:
         outputs: Content by destination.
         planted: Description by secret value.
     """
-    for secret, whose in planted.items():
-        for form in forms(secret.encode()):
-            for where, text in told.items():
-                found = text.find(form)
-                assert found < 0, f"{whose} is in {where}: {text[max(0, found - 300) : found + 100]!r}"
+    for secret, description in planted.items():
+        for form in encodings(secret.encode()):
+            for destination, text in outputs.items():
+                position = text.find(form)
+                assert position < 0, (
+                    f"{description} is in {destination}: {text[max(0, position - 300) : position + 100]!r}"
+                )

@@ -13,18 +13,18 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 
-REFUSING = "/refusing"
+REJECTING_PATH = "/refusing"
 """Path at which the token endpoint rejects every client."""
 
 
-class Collector(BaseHTTPRequestHandler):
+class TraceCollector(BaseHTTPRequestHandler):
     """An OTLP/HTTP trace collector."""
 
     received: list[bytes]
 
     def do_POST(self) -> None:
         self.received.append(self.rfile.read(int(self.headers["Content-Length"])))
-        _answer(self, 200, b"")
+        _respond(self, 200, b"")
 
     def log_message(self, *_: object) -> None:
         """Suppress request logging."""
@@ -36,23 +36,23 @@ class TokenEndpoint(BaseHTTPRequestHandler):
     token: str
 
     def do_POST(self) -> None:
-        told = f"{self.headers['Authorization']} {self.rfile.read(int(self.headers['Content-Length'])).decode()}"
-        refusal = {"error": "invalid_client", "error_description": told, "error_uri": told}
-        given = {"access_token": self.token, "token_type": "Bearer"}
-        refused = self.path == REFUSING
-        _answer(self, 401 if refused else 200, json.dumps(refusal if refused else given).encode())
+        echo = f"{self.headers['Authorization']} {self.rfile.read(int(self.headers['Content-Length'])).decode()}"
+        error = {"error": "invalid_client", "error_description": echo, "error_uri": echo}
+        success = {"access_token": self.token, "token_type": "Bearer"}
+        rejected = self.path == REJECTING_PATH
+        _respond(self, 401 if rejected else 200, json.dumps(error if rejected else success).encode())
 
     def log_message(self, *_: object) -> None:
         """Suppress request logging."""
 
 
-class Proxy(BaseHTTPRequestHandler):
+class RejectingProxy(BaseHTTPRequestHandler):
     """Rejects every connection and echoes the proxy credentials."""
 
     def do_CONNECT(self) -> None:
-        proof = self.headers["Proxy-Authorization"] or ""
-        plain = base64.b64decode(proof.removeprefix("Basic ")).decode()
-        self.send_response(407, f"not with {proof}, which is {plain}")
+        authorization = self.headers["Proxy-Authorization"] or ""
+        plain = base64.b64decode(authorization.removeprefix("Basic ")).decode()
+        self.send_response(407, f"not with {authorization}, which is {plain}")
         self.send_header("Content-Length", "0")
         self.end_headers()
 
@@ -78,13 +78,17 @@ def spans(received: list[bytes]) -> Iterator[tuple[str, Span]]:
     """Yield (service name, span) for every span that the collector received."""
     for body in received:
         for each in ExportTraceServiceRequest.FromString(body).resource_spans:
-            service = next(fact.value.string_value for fact in each.resource.attributes if fact.key == "service.name")
+            service = next(
+                attribute.value.string_value
+                for attribute in each.resource.attributes
+                if attribute.key == "service.name"
+            )
             for scope in each.scope_spans:
                 for span in scope.spans:
                     yield service, span
 
 
-def _answer(request: BaseHTTPRequestHandler, status: int, body: bytes) -> None:
+def _respond(request: BaseHTTPRequestHandler, status: int, body: bytes) -> None:
     request.send_response(status)
     request.send_header("Content-Length", str(len(body)))
     request.end_headers()

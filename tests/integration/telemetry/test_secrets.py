@@ -20,18 +20,18 @@ from cryptography.hazmat.primitives.serialization import (
 
 from freehold.kinds.account.authentication import AuthenticationType
 from freehold.kinds.account.providerconfig import ProviderConfigSpec
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.integration.controllers.tenant import DEADLINE
-from tests.integration.telemetry.conftest import PASSWORD, World
-from tests.integration.telemetry.leaks import canary, left, references, search
-from tests.integration.telemetry.others import REFUSING
+from tests.integration.telemetry.conftest import PASSWORD, TelemetryEnvironment
+from tests.integration.telemetry.leaks import assert_no_leaks, canary, collect_outputs, secret_reference_paths
+from tests.integration.telemetry.others import REJECTING_PATH
 
-TELLING = 16
+MIN_SENSITIVE_LENGTH = 16
 """Minimum length at which the last line of a private key is sensitive."""
 
 
 @dataclass(frozen=True)
-class Login:
+class FailingLogin:
     """A ProviderConfig whose login fails.
 
     Attributes:
@@ -51,16 +51,16 @@ class Login:
     def secrets(self) -> Iterator[str]:
         """The sensitive values, split into the fragments that could leak."""
         for each in (value.rpartition(":")[2] for value in (*self.data.values(), *self.quoted)):
-            yield from (line for line in each.splitlines() if "-----" not in line and len(line) >= TELLING)
+            yield from (line for line in each.splitlines() if "-----" not in line and len(line) >= MIN_SENSITIVE_LENGTH)
 
 
-def logins(world: World) -> Iterator[Login]:
+def failing_logins(env: TelemetryEnvironment) -> Iterator[FailingLogin]:
     """Yield a case for each authentication type and each way in which it can be rejected."""
 
-    def by_secret(name: str, type_: AuthenticationType, data: dict[str, str], **spec: Any) -> Login:
+    def by_secret(name: str, type_: AuthenticationType, data: dict[str, str], **spec: Any) -> FailingLogin:
         reference = {"secretRef": {"name": name, "key": "it"}}
         credentials = {**reference, **({"passphraseKey": "passphrase"} if "passphrase" in data else {})}
-        return Login(
+        return FailingLogin(
             name,
             {"authenticationType": type_, "user": name.upper(), "credentials": credentials, **spec},
             data,
@@ -68,21 +68,21 @@ def logins(world: World) -> Iterator[Login]:
             name.upper(),
         )
 
-    def by_client(name: str, path: str = "/token", **spec: Any) -> Login:
+    def by_client(name: str, path: str = "/token", **spec: Any) -> FailingLogin:
         oauth = {
             "clientId": "freehold",
             "clientSecretRef": {"name": name, "key": "it"},
-            "tokenRequestURL": f"https://127.0.0.1:{world.token_port}{path}",
+            "tokenRequestURL": f"https://127.0.0.1:{env.token_port}{path}",
         }
         fixed = {"authenticationType": "OAuthClientCredentials", "user": name.upper(), "oauth": oauth}
-        quoted = () if path == REFUSING else (world.access_token,)
-        return Login(name, {**fixed, **spec}, {"it": canary()}, quoted, name.upper())
+        quoted = () if path == REJECTING_PATH else (env.access_token,)
+        return FailingLogin(name, {**fixed, **spec}, {"it": canary()}, quoted, name.upper())
 
-    def proxied(login: Login) -> Login:
+    def proxied(login: FailingLogin) -> FailingLogin:
         data = {**login.data, "proxy": f"freehold:{canary()}"}
         reference = {"name": login.name, "key": "proxy"}
-        proxy = {"host": "127.0.0.1", "port": world.proxy_port, "credentialsRef": reference}
-        return Login(login.name, {**login.spec, "proxy": proxy}, data)
+        proxy = {"host": "127.0.0.1", "port": env.proxy_port, "credentialsRef": reference}
+        return FailingLogin(login.name, {**login.spec, "proxy": proxy}, data)
 
     key, passphrase = rsa.generate_private_key(65537, 2048), canary()
     stored, plain = (
@@ -90,57 +90,57 @@ def logins(world: World) -> Iterator[Login]:
         for encryption in (BestAvailableEncryption(passphrase.encode()), NoEncryption())
     )
     encrypted = by_secret("key", "KeyPair", {"it": stored, "passphrase": passphrase})
-    yield Login(encrypted.name, encrypted.spec, encrypted.data, (plain,), encrypted.user)
+    yield FailingLogin(encrypted.name, encrypted.spec, encrypted.data, (plain,), encrypted.user)
     yield by_secret("password", "UsernamePassword", {"it": canary()})
     yield by_secret("pat", "ProgrammaticAccessToken", {"it": canary()})
     yield by_secret("token", "OAuthToken", {"it": canary()})
     yield by_client("client")
-    yield by_client("unknown-client", REFUSING)
-    yield Login("workload", {"authenticationType": "WorkloadIdentity"}, {}, (world.workload_token,), "")
+    yield by_client("unknown-client", REJECTING_PATH)
+    yield FailingLogin("workload", {"authenticationType": "WorkloadIdentity"}, {}, (env.workload_token,), "")
     yield proxied(by_secret("password-by-proxy", "UsernamePassword", {"it": canary()}))
     yield proxied(by_client("client-by-proxy"))
 
 
-def at(spec: Mapping[str, Any], place: str) -> object:
-    found: Any = spec
-    for each in place.split("."):
-        found = (found or {}).get(each)
-    return found
+def get_path(spec: Mapping[str, Any], path: str) -> object:
+    value: Any = spec
+    for each in path.split("."):
+        value = (value or {}).get(each)
+    return value
 
 
-def refuse(world: World, login: Login) -> str:
+def fail_login(env: TelemetryEnvironment, login: FailingLogin) -> str:
     """Make a login fail with an error that echoes its credentials, and return the Ready message."""
-    tenant = world.tenant
+    tenant = env.tenant
     if login.user is not None:
         quoted = " ".join(login.quoted)
-        tenant.endpoint.fault(f"^LOGIN {login.user}$", "error", number=390100, message=f"Not '{quoted}'!", times=None)
+        tenant.emulator.fault(f"^LOGIN {login.user}$", "error", number=390100, message=f"Not '{quoted}'!", times=None)
     if login.data:
         data = {key: base64.b64encode(value.encode()).decode() for key, value in login.data.items()}
         tenant.apply("Secret", login.name, api="v1", data=data)
     fixed = {"credentials": None, "user": None, "loginTimeoutSeconds": 10}
-    trusted = tenant.endpoint.ca + world.token_ca
-    tenant.provider(**{**fixed, **login.spec}, name=login.name, caBundle=trusted)
+    trusted = tenant.emulator.ca + env.token_ca
+    tenant.apply_provider(**{**fixed, **login.spec}, name=login.name, caBundle=trusted)
 
-    def told() -> str:
+    def failure_message() -> str:
         ready = tenant.conditions("providerconfig", login.name).get("Ready", {})
         return ready.get("message", "") if ready.get("status") == "False" else ""
 
-    until(lambda: bool(told()), DEADLINE, f"the end of log-in {login.name}", tenant.describe)
-    return told()
+    wait_until(lambda: bool(failure_message()), DEADLINE, f"the end of log-in {login.name}", tenant.describe)
+    return failure_message()
 
 
-def test_every_authentication_type_and_secret_reference_is_covered(world: World) -> None:
-    tried = [each.spec for each in logins(world)]
+def test_every_authentication_type_and_secret_reference_is_covered(env: TelemetryEnvironment) -> None:
+    tried = [each.spec for each in failing_logins(env)]
     assert {each["authenticationType"] for each in tried} == set(get_args(AuthenticationType))
-    for place in references(ProviderConfigSpec):
-        assert any(at(spec, place) for spec in tried), place
-    assert any(at(spec, "credentials.passphraseKey") for spec in tried)
+    for path in secret_reference_paths(ProviderConfigSpec):
+        assert any(get_path(spec, path) for spec in tried), path
+    assert any(get_path(spec, "credentials.passphraseKey") for spec in tried)
 
 
-def test_credentials_appear_in_no_output(world: World) -> None:
+def test_credentials_appear_in_no_output(env: TelemetryEnvironment) -> None:
     planted = {PASSWORD: "the password that works"}
-    for login in logins(world):
+    for login in failing_logins(env):
         planted |= dict.fromkeys(login.secrets, f"a secret of log-in {login.name}")
-        message = refuse(world, login)
+        message = fail_login(env, login)
         assert ("***" in message) == bool(login.quoted), f"{login.name}: {message}"
-    search(dict(left(world)), planted)
+    assert_no_leaks(dict(collect_outputs(env)), planted)

@@ -7,14 +7,14 @@ from collections.abc import Iterator
 import pytest
 
 from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import install_without_pods, only
-from tests.harness.controllers import Controller, running
-from tests.harness.endpoint import Endpoint
-from tests.integration.controllers.conftest import endpoint, name, neighbour, newcomer, tenant
+from tests.harness.chart import install_without_pods, select_kinds
+from tests.harness.controllers import ControllerProcess, run_controllers
+from tests.harness.endpoint import EmulatorProcess
+from tests.integration.controllers.conftest import empty_tenant, emulator, name, other_tenant, tenant
 
-__all__ = ["endpoint", "name", "neighbour", "newcomer", "tenant"]
+__all__ = ["emulator", "name", "other_tenant", "empty_tenant", "tenant"]
 
-INSTALLED, DISABLED = only("Database", "Schema", "Warehouse")
+INSTALLED, DISABLED = select_kinds("Database", "Schema", "Warehouse")
 
 
 @pytest.fixture(scope="package")
@@ -26,13 +26,13 @@ def control_plane() -> Iterator[ControlPlane]:
 
 @pytest.fixture(scope="package", autouse=True)
 def controllers(
-    control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[dict[str, Controller]]:
+    control_plane: ControlPlane, emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[dict[str, ControllerProcess]]:
     """Run the controllers and return them by domain."""
     folder = tmp_path_factory.mktemp("controllers")
-    options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--resync-interval=3600", "--log-level=debug")
+    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--resync-interval=3600", "--log-level=debug")
     started = {
-        domain: Controller(control_plane, domain, folder, DISABLED, *options) for domain in ("account", "schema")
+        domain: ControllerProcess(control_plane, domain, folder, DISABLED, *options) for domain in ("account", "schema")
     }
-    with running(*started.values()):
+    with run_controllers(*started.values()):
         yield started

@@ -13,9 +13,17 @@ from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from tests.harness.chart import install_without_pods
-from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, client, eventually, manifest
+from tests.integration.webhook.harness import (
+    DATABASE,
+    REPLICAS,
+    VerifiedAccount,
+    WebhookDeployment,
+    client,
+    eventually,
+    manifest,
+)
 
 INSTALLED = {
     *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
@@ -32,47 +40,51 @@ def control_plane() -> Iterator[ControlPlane]:
 
 
 @pytest.fixture(scope="package")
-def started(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def started_deployment(
+    control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[WebhookDeployment]:
     """Start and register the webhook replicas."""
     folder = tmp_path_factory.mktemp("certificates")
-    site = Site(control_plane, "freehold", Authority(), folder)
-    site.prepare()
+    new_deployment = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
+    new_deployment.prepare()
     try:
         # Use a long admission deadline, so that decisions do not depend on machine load.
-        site.register(*(site.replica("--drain=0.5", "--budget=25").url for _ in range(REPLICAS)))
-        yield site
+        new_deployment.register(
+            *(new_deployment.start_replica("--drain=0.5", "--budget=25").url for _ in range(REPLICAS))
+        )
+        yield new_deployment
     finally:
-        site.close()
+        new_deployment.close()
 
 
 @pytest.fixture
-def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[Site]:
+def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[WebhookDeployment]:
     """Return a deployment with a certificate but no ValidatingWebhookConfiguration."""
-    site = Site(control_plane, f"webhook-{secrets.token_hex(3)}", Authority(), tmp_path)
-    site.mount(site.issue())
+    new_deployment = WebhookDeployment(control_plane, f"webhook-{secrets.token_hex(3)}", LocalCA(), tmp_path)
+    new_deployment.mount(new_deployment.issue())
     try:
-        yield site
+        yield new_deployment
     finally:
-        site.close()
+        new_deployment.close()
 
 
 @pytest.fixture
-async def site(started: Site, kube: KubeClient) -> Site:
+async def deployment(started_deployment: WebhookDeployment, kube: KubeClient) -> WebhookDeployment:
     """Wait until the replicas are ready and the API server has loaded the current webhook configuration."""
-    for replica in started.replicas[:REPLICAS]:
+    for replica in started_deployment.replicas[:REPLICAS]:
         await eventually(replica.ready, "a webhook to be ready")
 
     async def called() -> bool:
-        here = started.namespaces[0]
-        probe = manifest(DATABASE.kind, here, "probe", {"name": "PROBE"}, replica=0)
+        namespace = started_deployment.namespaces[0]
+        probe = manifest(DATABASE.kind, namespace, "probe", {"name": "PROBE"}, replica=0)
         try:
-            await kube.create(DATABASE, probe, here, dry_run=True)
+            await kube.create(DATABASE, probe, namespace, dry_run=True)
         except Unavailable:
             return False
         return True
 
     await eventually(called, "the API server to reach a webhook")
-    return started
+    return started_deployment
 
 
 @pytest.fixture
@@ -83,9 +95,9 @@ async def kube(control_plane: ControlPlane) -> AsyncIterator[KubeClient]:
 
 
 @pytest.fixture
-async def account(site: Site, kube: KubeClient) -> AsyncIterator[Account]:
+async def account(deployment: WebhookDeployment, kube: KubeClient) -> AsyncIterator[VerifiedAccount]:
     """Create a verified account for this test only."""
-    async with site.as_component("account") as controller:
-        account = Account(kube, controller, site, f"region.{secrets.token_hex(4)}")
+    async with deployment.as_component("account") as controller:
+        account = VerifiedAccount(kube, controller, deployment, f"region.{secrets.token_hex(4)}")
         await account.verify()
         yield account

@@ -29,7 +29,7 @@ from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold_devstack.instance import Instance
-from freehold_devstack.pki import Authority, Key, Pair
+from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from freehold_devstack.ports import free_ports
 from tests.harness.chart import NAMESPACE
 
@@ -39,11 +39,11 @@ PROGRAM = Path(sys.executable).parent / "freehold-webhook"
 DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.path
 
 
-async def eventually(condition: Callable[[], Awaitable[bool]], what: str) -> None:
+async def eventually(condition: Callable[[], Awaitable[bool]], description: str) -> None:
     """Wait until a condition is true."""
     deadline = time.monotonic() + DEADLINE
     while not await condition():
-        assert time.monotonic() < deadline, f"waited {DEADLINE:g} s in vain for {what}"
+        assert time.monotonic() < deadline, f"waited {DEADLINE:g} s in vain for {description}"
         await asyncio.sleep(0.05)
 
 
@@ -117,13 +117,13 @@ class WebhookProcess:
     def terminate(self) -> None:
         self.process.send_signal(signal.SIGTERM)
 
-    async def ended(self) -> int:
+    async def wait_for_exit(self) -> int:
         """Wait for the process to exit and return its exit code."""
         return await asyncio.wait_for(asyncio.to_thread(self.process.wait), DEADLINE)
 
 
 @dataclass
-class Site:
+class WebhookDeployment:
     """Webhook replicas registered for two namespaces.
 
     Attributes:
@@ -135,7 +135,7 @@ class Site:
 
     instance: Instance
     name: str
-    authority: Authority
+    authority: LocalCA
     folder: Path
     replicas: list[WebhookProcess] = field(default_factory=list)
 
@@ -156,14 +156,14 @@ class Site:
     def issue(
         self,
         *,
-        authority: Authority | None = None,
+        authority: LocalCA | None = None,
         key: Key | None = None,
         valid: tuple[datetime, datetime] | None = None,
-    ) -> Pair:
+    ) -> CertificatePair:
         """Issue a serving certificate. The arguments are those of `Authority.issue`."""
         return (authority or self.authority).issue("webhook", names=["127.0.0.1"], key=key, valid=valid)
 
-    def mount(self, pair: Pair) -> None:
+    def mount(self, pair: CertificatePair) -> None:
         """Replace the mounted certificate atomically, as kubelet does."""
         serial = len(list(self.folder.glob("..v*")))
         version = self.folder / f"..v{serial}"
@@ -176,7 +176,7 @@ class Site:
             if not (self.folder / name).is_symlink():
                 (self.folder / name).symlink_to(f"..data/{name}")
 
-    def replica(self, *options: str, configuration: str | None = None) -> WebhookProcess:
+    def start_replica(self, *options: str, configuration: str | None = None) -> WebhookProcess:
         """Start a replica without waiting for it to become ready."""
         kubeconfig = self.instance.kubeconfig_for(NAMESPACE, "freehold-webhook")
         process = WebhookProcess(self.instance, configuration or self.name, self.folder, kubeconfig, options)
@@ -184,7 +184,7 @@ class Site:
         self.replicas.append(process)
         return process
 
-    def register(self, *urls: str, trusted: Sequence[Authority] | None = None) -> None:
+    def register(self, *urls: str, trusted: Sequence[LocalCA] | None = None) -> None:
         """Apply the ValidatingWebhookConfiguration.
 
         Args:
@@ -242,7 +242,7 @@ def _one_of(label: str, *values: str) -> dict[str, Any]:
 
 
 @dataclass(frozen=True)
-class Account:
+class VerifiedAccount:
     """A Snowflake account for a single test, so that the claims of different tests cannot conflict.
 
     Attributes:
@@ -253,12 +253,12 @@ class Account:
 
     kube: KubeClient
     controller: KubeClient
-    site: Site
+    deployment: WebhookDeployment
     key: str
 
     async def verify(self) -> None:
         """Create a verified ProviderConfig in the first namespace that both namespaces may use."""
-        namespace = self.site.namespaces[0]
+        namespace = self.deployment.namespaces[0]
         spec = {
             "account": "ACME-PROD",
             "authenticationType": "KeyPair",
@@ -286,7 +286,7 @@ class Account:
 
     @property
     def provider(self) -> dict[str, str]:
-        return {"name": self.key, "namespace": self.site.namespaces[0]}
+        return {"name": self.key, "namespace": self.deployment.namespaces[0]}
 
     async def claim(self, database: str) -> Claim | None:
         """Return the claim on a database in this account, or None."""

@@ -11,11 +11,11 @@ from typing import Any, Self
 
 from tests.integration.webhook.harness import WebhookProcess
 
-PERIOD = 0.5
+PROBE_INTERVAL_SECONDS = 0.5
 """A terminating process can receive new connections for up to this long."""
 
 
-class Service:
+class FakeService:
     """The address that the API server calls. Use it as an asynchronous context manager.
 
     Attributes:
@@ -25,7 +25,7 @@ class Service:
     def __init__(self, *pods: WebhookProcess) -> None:
         self.pods = list(pods)
         self._ready: list[WebhookProcess] = []
-        self._turns = itertools.count()
+        self._round_robin = itertools.count()
         self._tasks: set[asyncio.Task[None]] = set()
         self._server: asyncio.Server
 
@@ -58,24 +58,24 @@ class Service:
     async def _probe(self) -> None:
         while True:
             self._ready = [pod for pod in self.pods if (await pod.probe("/readyz"))[0] == 200]
-            await asyncio.sleep(PERIOD)
+            await asyncio.sleep(PROBE_INTERVAL_SECONDS)
 
     def _accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self._spawn(self._forward(reader, writer))
 
     async def _forward(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        ready, ends = self._ready, [writer]
+        ready, writers = self._ready, [writer]
         try:
             with suppress(ConnectionError):
                 if ready:
-                    pod = ready[next(self._turns) % len(ready)]
-                    there, back = await asyncio.open_connection("127.0.0.1", pod.port)
-                    ends.append(back)
-                    await asyncio.gather(_pipe(reader, back), _pipe(there, writer))
+                    pod = ready[next(self._round_robin) % len(ready)]
+                    upstream_reader, upstream_writer = await asyncio.open_connection("127.0.0.1", pod.port)
+                    writers.append(upstream_writer)
+                    await asyncio.gather(_pipe(reader, upstream_writer), _pipe(upstream_reader, writer))
         finally:
-            for end in ends:
-                end.close()
-            await asyncio.gather(*(end.wait_closed() for end in ends), return_exceptions=True)
+            for stream in writers:
+                stream.close()
+            await asyncio.gather(*(stream.wait_closed() for stream in writers), return_exceptions=True)
 
 
 async def _pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

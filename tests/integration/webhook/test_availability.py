@@ -12,112 +12,121 @@ from freehold.claims import CLAIM
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookProcess, client, eventually
-from tests.integration.webhook.service import Service
+from tests.integration.webhook.harness import (
+    DATABASE,
+    VerifiedAccount,
+    WebhookDeployment,
+    WebhookProcess,
+    client,
+    eventually,
+)
+from tests.integration.webhook.service import FakeService
 
-LOAD = 8
+CLIENTS = 8
 """Number of concurrent clients that create resources in a loop."""
 
-CROWD = 500
+BURST_SIZE = 500
 
 
 @pytest.fixture(scope="module")
-def site(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def deployment(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[WebhookDeployment]:
     """Prepare a certificate and namespaces. Each test starts its own replicas."""
-    site = Site(control_plane, "availability", Authority(), tmp_path_factory.mktemp("certificates"))
-    site.prepare()
+    webhook = WebhookDeployment(control_plane, "availability", LocalCA(), tmp_path_factory.mktemp("certificates"))
+    webhook.prepare()
     # The chart only lets the webhook read the configuration "freehold", which the other tests share.
-    rights = ("--verb=get", "--resource=validatingwebhookconfigurations", f"--resource-name={site.name}")
-    control_plane.kubectl("create", "clusterrole", site.name, *rights)
+    permissions = ("--verb=get", "--resource=validatingwebhookconfigurations", f"--resource-name={webhook.name}")
+    control_plane.kubectl("create", "clusterrole", webhook.name, *permissions)
     account = f"--serviceaccount={NAMESPACE}:freehold-webhook"
-    control_plane.kubectl("create", "clusterrolebinding", site.name, f"--clusterrole={site.name}", account)
+    control_plane.kubectl("create", "clusterrolebinding", webhook.name, f"--clusterrole={webhook.name}", account)
     try:
-        yield site
+        yield webhook
     finally:
-        site.close()
+        webhook.close()
 
 
 @pytest.fixture
-async def service(site: Site) -> AsyncIterator[Service]:
+async def service(deployment: WebhookDeployment) -> AsyncIterator[FakeService]:
     """Run two replicas behind a Service, with strict admission."""
-    async with Service(*(pod(site) for _ in range(2))) as service:
-        site.register(service.url)
+    async with FakeService(*(start_pod(deployment) for _ in range(2))) as service:
+        deployment.register(service.url)
         await eventually(lambda: service.connects_to(*service.pods), "the replicas to be ready")
         yield service
         for each in service.pods:
             each.process.kill()
 
 
-def pod(site: Site) -> WebhookProcess:
-    return site.replica("--drain=2", "--budget=25", "--strict")
+def start_pod(webhook: WebhookDeployment) -> WebhookProcess:
+    return webhook.start_replica("--drain=2", "--budget=25", "--strict")
 
 
-async def test_rolling_update_under_load_fails_no_admission(service: Service, account: Account) -> None:
-    here = account.site.namespaces[0]
+async def test_rolling_update_under_load_fails_no_admission(service: FakeService, account: VerifiedAccount) -> None:
+    namespace = account.deployment.namespaces[0]
     stop = asyncio.Event()
 
     async def traffic(number: int) -> list[Object]:
         created: list[Object] = []
         while not stop.is_set():
             name = f"rolling-{number}-{len(created)}"
-            created.append(await account.kube.create(DATABASE, account.database(here, name, name.upper()), here))
+            created.append(
+                await account.kube.create(DATABASE, account.database(namespace, name, name.upper()), namespace)
+            )
         return created
 
     # Start the new replicas first. They get no requests while starting, and the load would slow them down.
-    successors = [pod(account.site) for _ in service.pods]
+    successors = [start_pod(account.deployment) for _ in service.pods]
     for new in successors:
         await eventually(new.ready, "a new replica to have started")
-    running = [asyncio.create_task(traffic(number)) for number in range(LOAD)]
+    running = [asyncio.create_task(traffic(number)) for number in range(CLIENTS)]
     for old, new in zip(tuple(service.pods), successors, strict=True):
         service.pods.append(new)
         await eventually(partial(service.connects_to, new), "the new replica to be ready")
         old.terminate()
-        assert await old.ended() == 0
+        assert await old.wait_for_exit() == 0
         service.pods.remove(old)
     stop.set()
-    created = [each for some in await asyncio.gather(*running) for each in some]
-    assert len(created) > LOAD
+    created = [each for batch in await asyncio.gather(*running) for each in batch]
+    assert len(created) > CLIENTS
     assert await holders(account) == {each.name for each in created}
 
 
-async def test_strict_admission_recovers_after_full_restart(service: Service, account: Account) -> None:
-    here = account.site.namespaces[0]
-    control_plane = account.site.instance
+async def test_strict_admission_recovers_after_full_restart(service: FakeService, account: VerifiedAccount) -> None:
+    namespace = account.deployment.namespaces[0]
+    control_plane = account.deployment.instance
     assert isinstance(control_plane, ControlPlane)
-    assert isinstance(await account.create(account.database(here, "before", "BEFORE")), Object)
+    assert isinstance(await account.create(account.database(namespace, "before", "BEFORE")), Object)
     for each in service.pods:
         each.process.kill()
     await asyncio.to_thread(control_plane.stop_apiserver)
     await asyncio.to_thread(control_plane.start_apiserver)
-    refused = await account.create(account.database(here, "meanwhile", "MEANWHILE"))
-    assert isinstance(refused, ApiError)
-    assert "failed calling webhook" in refused.message
-    service.pods[:] = [pod(account.site)]
+    denial = await account.create(account.database(namespace, "meanwhile", "MEANWHILE"))
+    assert isinstance(denial, ApiError)
+    assert "failed calling webhook" in denial.message
+    service.pods[:] = [start_pod(account.deployment)]
     await eventually(lambda: service.connects_to(*service.pods), "a replica to be ready")
-    assert isinstance(await account.create(account.database(here, "meanwhile", "MEANWHILE")), Object)
-    refused = await account.create(account.database(here, "second", "BEFORE"))
-    assert isinstance(refused, ApiError)
-    assert refused.status == 403
+    assert isinstance(await account.create(account.database(namespace, "meanwhile", "MEANWHILE")), Object)
+    denial = await account.create(account.database(namespace, "second", "BEFORE"))
+    assert isinstance(denial, ApiError)
+    assert denial.status == 403
 
 
 @pytest.mark.usefixtures("service")
-async def test_burst_with_low_api_concurrency_leaves_nothing_unclaimed(account: Account) -> None:
+async def test_burst_with_low_api_concurrency_leaves_nothing_unclaimed(account: VerifiedAccount) -> None:
     """All service accounts share three seats, except for the priority level that the chart gives the webhook."""
-    here = account.site.namespaces[0]
-    account.site.apply(*few_seats(), *tenant(here))
+    namespace = account.deployment.namespaces[0]
+    account.deployment.apply(*low_concurrency_manifests(), *tenant_manifests(namespace))
     try:
-        async with client(account.site.instance.kubeconfig_for(here, "tenant")) as kube:
-            bodies = (account.database(here, f"crowd-{i}", f"CROWD_{i}") for i in range(CROWD))
-            created = await asyncio.gather(*(kube.create(DATABASE, body, here) for body in bodies))
+        async with client(account.deployment.instance.kubeconfig_for(namespace, "tenant")) as kube:
+            bodies = (account.database(namespace, f"crowd-{i}", f"CROWD_{i}") for i in range(BURST_SIZE))
+            created = await asyncio.gather(*(kube.create(DATABASE, body, namespace) for body in bodies))
         assert await holders(account) == {each.name for each in created}
     finally:
         names = ("flowschema/crowd", "prioritylevelconfiguration/crowd")
-        account.site.instance.kubectl("delete", *names)
+        account.deployment.instance.kubectl("delete", *names)
 
 
-async def holders(account: Account) -> set[str]:
+async def holders(account: VerifiedAccount) -> set[str]:
     """Return the names of the resources that hold a claim in an account."""
     pages = account.kube.list(CLAIM.path)
     claims = [each async for page in pages for each in page.objects]
@@ -126,9 +135,9 @@ async def holders(account: Account) -> set[str]:
     }
 
 
-def few_seats() -> tuple[dict[str, object], ...]:
+def low_concurrency_manifests() -> tuple[dict[str, object], ...]:
     """Return a priority level with 3 of the API server's 600 seats, for service accounts without their own level."""
-    queue = {"type": "Queue", "queuing": {"queues": 1, "handSize": 1, "queueLengthLimit": 2 * CROWD}}
+    queue = {"type": "Queue", "queuing": {"queues": 1, "handSize": 1, "queueLengthLimit": 2 * BURST_SIZE}}
     rules = [
         {
             "subjects": [{"kind": "Group", "group": {"name": "system:serviceaccounts"}}],
@@ -160,7 +169,7 @@ def few_seats() -> tuple[dict[str, object], ...]:
     )
 
 
-def tenant(namespace: str) -> tuple[dict[str, object], ...]:
+def tenant_manifests(namespace: str) -> tuple[dict[str, object], ...]:
     """Return the manifests of a service account that can create Databases in a namespace."""
     return (
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "tenant", "namespace": namespace}},

@@ -18,7 +18,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from tests.integration.webhook.harness import Site
+from tests.integration.webhook.harness import WebhookDeployment
 
 SAMPLES = Path(__file__).parents[3] / "docs/samples"
 
@@ -31,7 +31,7 @@ CLASS: Mapping[str, Any] = {
 
 
 @dataclass(frozen=True)
-class Platform:
+class PostgresPlatform:
     """A per-test class, and a cluster of that class that allows all namespaces.
 
     Attributes:
@@ -41,9 +41,9 @@ class Platform:
     """
 
     kube: KubeClient
-    here: str
-    elsewhere: str
-    mark: str
+    namespace: str
+    other_namespace: str
+    name: str
 
     async def create(
         self,
@@ -52,164 +52,164 @@ class Platform:
         spec: Mapping[str, Any],
         namespace: str | None = None,
         *,
-        dry: bool = False,
+        dry_run: bool = False,
     ) -> Object | str:
         """Create a resource. Return it, or the error message if it is denied."""
         metadata = {"name": name, "labels": {"replica": "0"}}
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, "spec": dict(spec)}
-        where = (namespace or self.here) if path.namespaced else None
+        scope = (namespace or self.namespace) if path.namespaced else None
         try:
-            return await self.kube.create(path, body, where, dry_run=dry)
+            return await self.kube.create(path, body, scope, dry_run=dry_run)
         except ApiError as error:
             return error.message
 
     async def cluster(self, name: str, **spec: Any) -> Object | str:
-        return await self.create(CLUSTERS, name, {"class": self.mark, **spec})
+        return await self.create(CLUSTERS, name, {"class": self.name, **spec})
 
     async def database(
-        self, name: str, *databases: str, namespace: str | None = None, dry: bool = False, **facts: Any
+        self, name: str, *databases: str, namespace: str | None = None, dry_run: bool = False, **fields: Any
     ) -> Object | str:
         """Create a PostgresDatabase on the cluster."""
-        reference = {"name": self.mark, "namespace": self.here}
-        spec = {"clusterRef": reference, "databases": [{"name": each, **facts} for each in databases]}
-        return await self.create(DATABASES, name, spec, namespace, dry=dry)
+        reference = {"name": self.name, "namespace": self.namespace}
+        spec = {"clusterRef": reference, "databases": [{"name": each, **fields} for each in databases]}
+        return await self.create(DATABASES, name, spec, namespace, dry_run=dry_run)
 
-    async def change(self, path: ResourceType, name: str, spec: Mapping[str, Any]) -> Object | str:
-        where = self.here if path.namespaced else None
+    async def patch(self, path: ResourceType, name: str, spec: Mapping[str, Any]) -> Object | str:
+        scope = self.namespace if path.namespaced else None
         try:
-            return await self.kube.patch(path, name, where, {"spec": spec})
+            return await self.kube.patch(path, name, scope, {"spec": spec})
         except ApiError as error:
             return error.message
 
     async def claimed(self) -> set[str]:
         """Return the identities that are claimed on the cluster."""
         claims = await self.kube.list_all(CLAIM.path)
-        mine = [each.spec["identity"] for each in claims if self.mark in each.spec["identity"]["account"]["key"]]
-        return {f"{each['namespaceClass']} {each['fqn']}" for each in mine}
+        identities = [each.spec["identity"] for each in claims if self.name in each.spec["identity"]["account"]["key"]]
+        return {f"{each['namespaceClass']} {each['fqn']}" for each in identities}
 
 
 @pytest.fixture
-async def platform(site: Site, kube: KubeClient) -> AsyncIterator[Platform]:
-    mark = f"c{secrets.token_hex(4)}"
-    found = Platform(kube, *site.namespaces, mark)
-    assert isinstance(await found.create(CLUSTER_CLASSES, mark, CLASS), Object)
-    assert isinstance(await found.cluster(mark, allowedNamespaces=["*"]), Object)
-    yield found
-    await kube.delete(CLUSTER_CLASSES, mark)
+async def platform(deployment: WebhookDeployment, kube: KubeClient) -> AsyncIterator[PostgresPlatform]:
+    name = f"c{secrets.token_hex(4)}"
+    created = PostgresPlatform(kube, *deployment.namespaces, name)
+    assert isinstance(await created.create(CLUSTER_CLASSES, name, CLASS), Object)
+    assert isinstance(await created.cluster(name, allowedNamespaces=["*"]), Object)
+    yield created
+    await kube.delete(CLUSTER_CLASSES, name)
 
 
-async def test_samples_are_admitted(platform: Platform) -> None:
+async def test_samples_are_admitted(platform: PostgresPlatform) -> None:
     for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES):
         sample = yaml.safe_load((SAMPLES / f"{path.kind.lower()}.yaml").read_text())
         assert isinstance(await platform.create(path, sample["metadata"]["name"], sample["spec"]), Object)
 
 
-async def test_database_and_roles_have_one_owner_across_namespaces(platform: Platform) -> None:
-    assert isinstance(await platform.database("first", "app", dry=True), Object)
+async def test_database_and_roles_have_one_owner_across_namespaces(platform: PostgresPlatform) -> None:
+    assert isinstance(await platform.database("first", "app", dry_run=True), Object)
     assert await platform.claimed() == set()
     assert isinstance(await platform.database("first", "app"), Object)
     assert await platform.claimed() == {'DATABASE "app"', 'ROLE "app_admin"', 'ROLE "app_rw"'}
-    place = f"on PostgresCluster {platform.here}/{platform.mark} is owned by"
+    conflict = f"on PostgresCluster {platform.namespace}/{platform.name} is owned by"
     second = await platform.database("second", "app", adminRoleName="a", rwRoleName="b")
-    assert f'database "app" {place} PostgresDatabase {platform.here}/first' in str(second)
-    third = await platform.database("third", "web", namespace=platform.elsewhere, rwRoleName="app_rw")
-    assert f'role "app_rw" {place} a PostgresDatabase in another namespace' in str(third)
+    assert f'database "app" {conflict} PostgresDatabase {platform.namespace}/first' in str(second)
+    third = await platform.database("third", "web", namespace=platform.other_namespace, rwRoleName="app_rw")
+    assert f'role "app_rw" {conflict} a PostgresDatabase in another namespace' in str(third)
     assert await platform.claimed() == {'DATABASE "app"', 'ROLE "app_admin"', 'ROLE "app_rw"'}
 
 
-async def test_one_of_many_concurrent_requests_gets_role(platform: Platform) -> None:
-    asked = (platform.database(f"racer-{n}", f"db{n}", rwRoleName="shared") for n in range(8))
-    answers = await asyncio.gather(*asked)
-    (winner,) = (each for each in answers if isinstance(each, Object))
-    told = [each for each in answers if isinstance(each, str)]
-    assert all(f"is owned by PostgresDatabase {platform.here}/{winner.name}" in each for each in told)
+async def test_one_of_many_concurrent_requests_gets_role(platform: PostgresPlatform) -> None:
+    requests = (platform.database(f"racer-{n}", f"db{n}", rwRoleName="shared") for n in range(8))
+    results = await asyncio.gather(*requests)
+    (winner,) = (each for each in results if isinstance(each, Object))
+    denials = [each for each in results if isinstance(each, str)]
+    assert all(f"is owned by PostgresDatabase {platform.namespace}/{winner.name}" in each for each in denials)
 
 
-async def test_cluster_admits_only_allowed_namespaces(platform: Platform) -> None:
-    await platform.change(CLUSTERS, platform.mark, {"allowedNamespaces": None})
-    closed = await platform.database("tenant", "app", namespace=platform.elsewhere)
-    assert f"isn't open to namespace {platform.elsewhere}" in str(closed)
-    await platform.change(CLUSTERS, platform.mark, {"allowedNamespaces": [platform.elsewhere]})
-    assert isinstance(await platform.database("tenant", "app", namespace=platform.elsewhere), Object)
+async def test_cluster_admits_only_allowed_namespaces(platform: PostgresPlatform) -> None:
+    await platform.patch(CLUSTERS, platform.name, {"allowedNamespaces": None})
+    denial = await platform.database("tenant", "app", namespace=platform.other_namespace)
+    assert f"isn't open to namespace {platform.other_namespace}" in str(denial)
+    await platform.patch(CLUSTERS, platform.name, {"allowedNamespaces": [platform.other_namespace]})
+    assert isinstance(await platform.database("tenant", "app", namespace=platform.other_namespace), Object)
 
 
-async def test_reserved_names_are_denied(platform: Platform) -> None:
+async def test_reserved_names_are_denied(platform: PostgresPlatform) -> None:
     for name in ("postgres", "template0", "template1"):
         assert "is a database of PostgreSQL's own" in str(await platform.database("x", name))
     for name in ("pg", "cnpg"):
         assert "which is reserved" in str(await platform.database("x", name))
     for name in ("postgres", "streaming_replica"):
-        refused = await platform.database("x", "app", rwRoleName=name)
-        assert "is a role of PostgreSQL's or CloudNativePG's own" in str(refused)
+        denial = await platform.database("x", "app", rwRoleName=name)
+        assert "is a role of PostgreSQL's or CloudNativePG's own" in str(denial)
 
 
 async def test_unsupported_pooler_settings_are_denied_and_class_can_be_updated(
-    platform: Platform,
+    platform: PostgresPlatform,
 ) -> None:
     statement = {**CLASS, "cnpg": {"connectionPooler": {"mode": "statement"}}}
-    assert "Unsupported value" in str(await platform.create(CLUSTER_CLASSES, f"{platform.mark}-x", statement))
+    assert "Unsupported value" in str(await platform.create(CLUSTER_CLASSES, f"{platform.name}-x", statement))
     unknown = {**CLASS, "cnpg": {"connectionPooler": {"config": {"listen_port": "1"}}}}
-    assert "listen_port" in str(await platform.create(CLUSTER_CLASSES, f"{platform.mark}-x", unknown))
-    mended = {"cnpg": {"connectionPooler": {"config": {"max_client_conn": "500"}, "mode": "session"}}}
-    assert isinstance(await platform.change(CLUSTER_CLASSES, platform.mark, mended), Object)
+    assert "listen_port" in str(await platform.create(CLUSTER_CLASSES, f"{platform.name}-x", unknown))
+    update = {"cnpg": {"connectionPooler": {"config": {"max_client_conn": "500"}, "mode": "session"}}}
+    assert isinstance(await platform.patch(CLUSTER_CLASSES, platform.name, update), Object)
 
 
-async def test_wal_snapshot_requires_wal_storage(platform: Platform) -> None:
+async def test_wal_snapshot_requires_wal_storage(platform: PostgresPlatform) -> None:
     source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
     assert "set spec.walStorage to the size of that volume" in str(
         await platform.cluster("restored", bootstrapFrom=source)
     )
-    assert isinstance(await platform.cluster(f"{platform.mark}-r", bootstrapFrom=source, walStorage="10Gi"), Object)
+    assert isinstance(await platform.cluster(f"{platform.name}-r", bootstrapFrom=source, walStorage="10Gi"), Object)
 
 
-async def test_bootstrap_source_cannot_be_added_to_existing_cluster(platform: Platform) -> None:
-    refused = await platform.change(CLUSTERS, platform.mark, {"bootstrapFrom": {"cluster": {"name": "other"}}})
-    assert "bootstrapFrom can't be added or removed" in str(refused)
+async def test_bootstrap_source_cannot_be_added_to_existing_cluster(platform: PostgresPlatform) -> None:
+    denial = await platform.patch(CLUSTERS, platform.name, {"bootstrapFrom": {"cluster": {"name": "other"}}})
+    assert "bootstrapFrom can't be added or removed" in str(denial)
 
 
-async def test_backup_destination_is_required_only_if_backups_are_enabled(platform: Platform) -> None:
+async def test_backup_destination_is_required_only_if_backups_are_enabled(platform: PostgresPlatform) -> None:
     on = {"enabled": True, "schedule": "0 2 * * *"}
     assert "the class doesn't say where backups go" in str(await platform.cluster("kept", backup=on))
-    assert isinstance(await platform.cluster(f"{platform.mark}-b", backup={**on, "enabled": False}), Object)
+    assert isinstance(await platform.cluster(f"{platform.name}-b", backup={**on, "enabled": False}), Object)
 
 
 async def test_read_only_pooler_without_standbys_is_denied_only_if_explicit(
-    platform: Platform,
+    platform: PostgresPlatform,
 ) -> None:
-    refused = await platform.cluster("single", instances=1, connectionPooler={"readOnly": True})
-    assert "spec.connectionPooler.readOnly: there are no standbys with 1 instance" in str(refused)
-    assert isinstance(await platform.cluster(f"{platform.mark}-s", instances=1), Object)
+    denial = await platform.cluster("single", instances=1, connectionPooler={"readOnly": True})
+    assert "spec.connectionPooler.readOnly: there are no standbys with 1 instance" in str(denial)
+    assert isinstance(await platform.cluster(f"{platform.name}-s", instances=1), Object)
 
 
-async def test_terminating_class_or_cluster_accepts_no_new_dependents(platform: Platform) -> None:
-    going = f"{platform.mark}-going"
-    held = [(CLUSTER_CLASSES, None, CLASS), (CLUSTERS, platform.here, {"class": platform.mark})]
-    for path, where, spec in held:
-        await platform.create(path, going, spec)
-        await platform.kube.patch(path, going, where, {"metadata": {"finalizers": ["freehold.dev/test"]}})
-        await platform.kube.delete(path, going, where)
-    databases = {"clusterRef": {"name": going}, "databases": [{"name": "app"}]}
-    refused = [
-        await platform.create(CLUSTERS, "late", {"class": going}),
+async def test_terminating_class_or_cluster_accepts_no_new_dependents(platform: PostgresPlatform) -> None:
+    terminating = f"{platform.name}-going"
+    parents = [(CLUSTER_CLASSES, None, CLASS), (CLUSTERS, platform.namespace, {"class": platform.name})]
+    for path, scope, spec in parents:
+        await platform.create(path, terminating, spec)
+        await platform.kube.patch(path, terminating, scope, {"metadata": {"finalizers": ["freehold.dev/test"]}})
+        await platform.kube.delete(path, terminating, scope)
+    databases = {"clusterRef": {"name": terminating}, "databases": [{"name": "app"}]}
+    denial = [
+        await platform.create(CLUSTERS, "late", {"class": terminating}),
         await platform.create(DATABASES, "late", databases),
     ]
-    for path, where, _ in held:
-        await platform.kube.patch(path, going, where, {"metadata": {"finalizers": None}})
-    assert all("is being deleted" in str(each) for each in refused)
+    for path, scope, _ in parents:
+        await platform.kube.patch(path, terminating, scope, {"metadata": {"finalizers": None}})
+    assert all("is being deleted" in str(each) for each in denial)
 
 
-async def test_names_invalid_for_services_are_denied(platform: Platform) -> None:
+async def test_names_invalid_for_services_are_denied(platform: PostgresPlatform) -> None:
     for name in ("1db", "a.b", "x" * 51):
-        for refused in (await platform.cluster(name), await platform.database(name, "app")):
-            assert "metadata.name must have at most 50 characters" in str(refused)
+        for denial in (await platform.cluster(name), await platform.database(name, "app")):
+            assert "metadata.name must have at most 50 characters" in str(denial)
 
 
-async def test_storage_inherited_from_class_cannot_shrink(platform: Platform) -> None:
-    refused = await platform.change(CLUSTERS, platform.mark, {"storage": "10Gi"})
-    assert "10Gi is less than the 50Gi that there is" in str(refused)
-    assert isinstance(await platform.change(CLUSTERS, platform.mark, {"storage": "60Gi"}), Object)
+async def test_storage_inherited_from_class_cannot_shrink(platform: PostgresPlatform) -> None:
+    denial = await platform.patch(CLUSTERS, platform.name, {"storage": "10Gi"})
+    assert "10Gi is less than the 50Gi that there is" in str(denial)
+    assert isinstance(await platform.patch(CLUSTERS, platform.name, {"storage": "60Gi"}), Object)
 
 
-async def test_missing_class_is_denied(platform: Platform) -> None:
-    refused = await platform.create(CLUSTERS, "new", {"class": f"{platform.mark}-not"})
-    assert f"there is no PostgresClusterClass {platform.mark}-not" in str(refused)
+async def test_missing_class_is_denied(platform: PostgresPlatform) -> None:
+    denial = await platform.create(CLUSTERS, "new", {"class": f"{platform.name}-not"})
+    assert f"there is no PostgresClusterClass {platform.name}-not" in str(denial)

@@ -20,14 +20,21 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import SECRETS, VALIDATING_WEBHOOK_CONFIGURATIONS
 from freehold.resolve import live_getter
-from freehold_devstack.pki import Authority, Key, Pair
+from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.authority import CA_BUNDLE, CA_KEY, LEAF, LEAF_KEY
 from freehold_webhook.certificates import WebhookCertificate
 from freehold_webhook.self_managed import SelfSignedCertificates
 from freehold_webhook.server import AdmissionServer
 from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, WebhookProcess, eventually
+from tests.integration.webhook.harness import (
+    DATABASE,
+    REPLICAS,
+    VerifiedAccount,
+    WebhookDeployment,
+    WebhookProcess,
+    eventually,
+)
 
 ROTATIONS = 10
 SECRET = (NAMESPACE, "freehold-webhook-authority")
@@ -36,55 +43,57 @@ MINUTE = timedelta(minutes=1)
 
 
 @asynccontextmanager
-async def traffic(account: Account) -> AsyncIterator[None]:
+async def traffic(account: VerifiedAccount) -> AsyncIterator[None]:
     """Continuously send dry-run requests to two replicas. A failed request fails the test."""
-    here = account.site.namespaces[0]
+    namespace = account.deployment.namespaces[0]
     stop = asyncio.Event()
 
-    async def ask(replica: int) -> int:
-        body = account.database(here, f"traffic-{replica}", f"TRAFFIC_{replica}", replica=replica)
+    async def send_requests(replica: int) -> int:
+        body = account.database(namespace, f"traffic-{replica}", f"TRAFFIC_{replica}", replica=replica)
         requests = 0
         while not stop.is_set():
-            await account.kube.create(DATABASE, body, here, dry_run=True)
+            await account.kube.create(DATABASE, body, namespace, dry_run=True)
             requests += 1
         return requests
 
-    running = [asyncio.create_task(ask(index % 2)) for index in range(4)]
+    running = [asyncio.create_task(send_requests(index % 2)) for index in range(4)]
     try:
         yield
     finally:
         stop.set()
-        answered = await asyncio.gather(*running)
-    assert min(answered) > ROTATIONS
+        request_counts = await asyncio.gather(*running)
+    assert min(request_counts) > ROTATIONS
 
 
-async def test_mounted_certificate_rotates_ten_times_without_failed_request(account: Account) -> None:
+async def test_mounted_certificate_rotates_ten_times_without_failed_request(account: VerifiedAccount) -> None:
     """Mount alternating EC and RSA pairs, a mismatched pair, an expired pair, and finally pairs from a new CA."""
-    site = account.site
-    replicas, urls = site.replicas[:REPLICAS], [replica.url for replica in site.replicas[:REPLICAS]]
+    deployment = account.deployment
+    replicas, urls = deployment.replicas[:REPLICAS], [replica.url for replica in deployment.replicas[:REPLICAS]]
 
-    async def rotate(authority: Authority, key: Key) -> None:
-        pair = site.issue(authority=authority, key=key)
-        site.mount(pair)
+    async def rotate(authority: LocalCA, key: Key) -> None:
+        pair = deployment.issue(authority=authority, key=key)
+        deployment.mount(pair)
         await eventually(lambda: all_serve(replicas, authority, pair), "the new certificate")
 
     async with traffic(account):
         for round_ in range(ROTATIONS - 2):
-            await rotate(site.authority, new_key(round_))
+            await rotate(deployment.authority, new_key(round_))
         now = datetime.now(UTC)
-        current, torn = site.issue(), site.issue()
-        expired = site.issue(valid=(now - 2 * MINUTE, now - MINUTE))
-        site.mount(current)
-        await eventually(lambda: all_serve(replicas, site.authority, current), "the certificate before the bad ones")
-        for failures, bad in enumerate((Pair(torn.certificate, current.key), expired), start=1):
-            site.mount(bad)
-            await eventually(complaints(replicas, failures), "complaints about a pair that is not to be used")
-            assert await all_serve(replicas, site.authority, current)
-        successor = Authority()
-        site.register(*urls, trusted=[site.authority, successor])
+        current, mismatched = deployment.issue(), deployment.issue()
+        expired = deployment.issue(valid=(now - 2 * MINUTE, now - MINUTE))
+        deployment.mount(current)
+        await eventually(
+            lambda: all_serve(replicas, deployment.authority, current), "the certificate before the bad ones"
+        )
+        for failures, bad in enumerate((CertificatePair(mismatched.certificate, current.key), expired), start=1):
+            deployment.mount(bad)
+            await eventually(failures_predicate(replicas, failures), "complaints about a pair that is not to be used")
+            assert await all_serve(replicas, deployment.authority, current)
+        successor = LocalCA()
+        deployment.register(*urls, trusted=[deployment.authority, successor])
         await rotate(successor, new_key(0))
-        site.register(*urls, trusted=[successor])
-        site.authority = successor
+        deployment.register(*urls, trusted=[successor])
+        deployment.authority = successor
         await rotate(successor, new_key(1))
 
 
@@ -92,41 +101,41 @@ def new_key(number: int) -> Key:
     return rsa.generate_private_key(65537, 2048) if number % 2 else ec.generate_private_key(ec.SECP256R1())
 
 
-async def all_serve(replicas: list[WebhookProcess], authority: Authority, pair: Pair) -> bool:
+async def all_serve(replicas: list[WebhookProcess], authority: LocalCA, pair: CertificatePair) -> bool:
     bundle = authority.pair.certificate
-    return all([await served(replica.port, bundle) == serial(pair.certificate) for replica in replicas])
+    return all([await served_serial(replica.port, bundle) == serial(pair.certificate) for replica in replicas])
 
 
-def complaints(replicas: list[WebhookProcess], count: int) -> Callable[[], Awaitable[bool]]:
-    async def all_complain() -> bool:
+def failures_predicate(replicas: list[WebhookProcess], count: int) -> Callable[[], Awaitable[bool]]:
+    async def all_report_failures() -> bool:
         metrics = [(await replica.probe("/metrics"))[1].splitlines() for replica in replicas]
         counted = [line for lines in metrics for line in lines if line.startswith(f"{FAILURES} ")]
         return len(counted) == len(replicas) and all(float(line.split()[1]) >= count for line in counted)
 
-    return all_complain
+    return all_report_failures
 
 
 @dataclass(frozen=True)
-class Member:
+class InProcessReplica:
     """An in-process replica with a self-managed certificate. The test triggers each rotation check."""
 
-    part: SelfSignedCertificates
+    manager: SelfSignedCertificates
     certificates: WebhookCertificate
     port: int
 
-    async def look(self) -> None:
+    async def sync(self) -> None:
         """Run one rotation check, retrying on conflicts with other replicas, and reload the certificate."""
         while True:
             with suppress(Conflict):
-                await self.part.sync()
+                await self.manager.sync()
                 break
         self.certificates.reload()
 
 
 @pytest.fixture
-async def webhook_kube(site: Site) -> AsyncIterator[KubeClient]:
+async def webhook_kube(deployment: WebhookDeployment) -> AsyncIterator[KubeClient]:
     """Return a client with the permissions that the chart gives the webhook."""
-    async with site.as_component("webhook") as kube:
+    async with deployment.as_component("webhook") as kube:
         yield kube
 
 
@@ -137,91 +146,95 @@ async def empty_secret(kube: KubeClient) -> None:
     await kube.replace(SECRETS, {**secret.raw, "data": {}})
 
 
-async def remove(kube: KubeClient, *parts: str) -> None:
+async def remove_secret_keys(kube: KubeClient, *keys: str) -> None:
     """Remove keys from the Secret, as an administrator does to force their replacement."""
-    await kube.patch(SECRETS, SECRET[1], SECRET[0], {"data": dict.fromkeys(parts)})
+    await kube.patch(SECRETS, SECRET[1], SECRET[0], {"data": dict.fromkeys(keys)})
 
 
 @pytest.mark.usefixtures("empty_secret")
 async def test_self_managed_certificate_rotates_ten_times_without_failed_request(
-    account: Account, kube: KubeClient, webhook_kube: KubeClient, tmp_path: Path
+    account: VerifiedAccount, kube: KubeClient, webhook_kube: KubeClient, tmp_path: Path
 ) -> None:
-    site = account.site
+    deployment = account.deployment
     async with AsyncExitStack() as stack:
-        members = [
-            await stack.enter_async_context(member(site, webhook_kube, folder)) for folder in folders_in(tmp_path, 2)
+        replicas = [
+            await stack.enter_async_context(run_replica(deployment, webhook_kube, folder))
+            for folder in create_folders(tmp_path, 2)
         ]
-        site.register(*(f"https://127.0.0.1:{each.port}/validate" for each in members), trusted=[])
+        deployment.register(*(f"https://127.0.0.1:{each.port}/validate" for each in replicas), trusted=[])
         try:
-            await asyncio.gather(*(each.look() for each in members))
-            seen = {await agreed(members, kube)}
+            await asyncio.gather(*(each.sync() for each in replicas))
+            seen = {await common_serial(replicas, kube)}
             async with traffic(account):
                 for round_ in range(ROTATIONS):
                     if round_ == ROTATIONS // 2:
                         # The new CA must be trusted before any certificate that it signed is served.
-                        await remove(kube, CA_KEY)
-                        await asyncio.gather(*(each.look() for each in members))
-                    await remove(kube, LEAF, LEAF_KEY)
-                    await asyncio.gather(*(each.look() for each in members))
-                    seen.add(await agreed(members, kube))
+                        await remove_secret_keys(kube, CA_KEY)
+                        await asyncio.gather(*(each.sync() for each in replicas))
+                    await remove_secret_keys(kube, LEAF, LEAF_KEY)
+                    await asyncio.gather(*(each.sync() for each in replicas))
+                    seen.add(await common_serial(replicas, kube))
             assert len(seen) == ROTATIONS + 1
         finally:
-            site.register(*(replica.url for replica in site.replicas[:REPLICAS]))
+            deployment.register(*(replica.url for replica in deployment.replicas[:REPLICAS]))
 
 
 @asynccontextmanager
-async def member(site: Site, kube: KubeClient, folder: Path) -> AsyncIterator[Member]:
-    site.issue().write(folder, "tls")
+async def run_replica(deployment: WebhookDeployment, kube: KubeClient, folder: Path) -> AsyncIterator[InProcessReplica]:
+    deployment.issue().write(folder, "tls")
     certificates = WebhookCertificate(folder)
     server = AdmissionServer(
         AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[], timeout=25), strict=True
     )
     async with server.serve(0, certificates, host="127.0.0.1") as port:
-        yield Member(SelfSignedCertificates(kube, site.name, SECRET, folder), certificates, port)
+        yield InProcessReplica(SelfSignedCertificates(kube, deployment.name, SECRET, folder), certificates, port)
 
 
-async def agreed(members: list[Member], kube: KubeClient) -> int:
+async def common_serial(replicas: list[InProcessReplica], kube: KubeClient) -> int:
     """Assert that every replica serves the Secret's leaf certificate, and return its serial number."""
     data = (await kube.get(SECRETS, SECRET[1], SECRET[0])).raw["data"]
-    leaf, bundle = (base64.b64decode(data[part]) for part in (LEAF, CA_BUNDLE))
-    assert {await served(each.port, bundle) for each in members} == {serial(leaf)}
+    leaf, bundle = (base64.b64decode(data[key]) for key in (LEAF, CA_BUNDLE))
+    assert {await served_serial(each.port, bundle) for each in replicas} == {serial(leaf)}
     return serial(leaf)
 
 
 @pytest.mark.usefixtures("empty_secret")
 async def test_concurrently_starting_replicas_agree_on_one_trusted_ca(
-    account: Account, kube: KubeClient, tmp_path: Path
+    account: VerifiedAccount, kube: KubeClient, tmp_path: Path
 ) -> None:
-    site = account.site
-    folders = folders_in(tmp_path, 3)
+    deployment = account.deployment
+    folders = create_folders(tmp_path, 3)
     options = f"--self-managed-secret={SECRET[0]}/{SECRET[1]}"
-    replicas = [site.replica(f"--certificate-dir={folder}", options, "--budget=25", "--drain=0") for folder in folders]
-    site.register(*(replica.url for replica in replicas), trusted=[])
+    replicas = [
+        deployment.start_replica(f"--certificate-dir={folder}", options, "--budget=25", "--drain=0")
+        for folder in folders
+    ]
+    deployment.register(*(replica.url for replica in replicas), trusted=[])
     try:
         for replica in replicas:
             await eventually(replica.ready, "a replica to be ready")
         assert len({(folder / LEAF).read_bytes() for folder in folders}) == 1
-        configuration = await kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, site.name)
+        configuration = await kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, deployment.name)
         bundle = base64.b64decode(configuration.raw["webhooks"][0]["clientConfig"]["caBundle"])
         assert len(x509.load_pem_x509_certificates(bundle)) == 1
         for number in range(len(replicas)):
-            body = account.database(site.namespaces[0], f"by-{number}", f"BY_{number}", replica=number)
-            await account.kube.create(DATABASE, body, site.namespaces[0])
+            body = account.database(deployment.namespaces[0], f"by-{number}", f"BY_{number}", replica=number)
+            await account.kube.create(DATABASE, body, deployment.namespaces[0])
     finally:
         for replica in replicas:
             replica.terminate()
-            await replica.ended()
-        site.register(*(replica.url for replica in site.replicas[:REPLICAS]))
+            await replica.wait_for_exit()
+        deployment.register(*(replica.url for replica in deployment.replicas[:REPLICAS]))
 
 
-def folders_in(parent: Path, count: int) -> list[Path]:
+def create_folders(parent: Path, count: int) -> list[Path]:
     folders = [parent / str(number) for number in range(count)]
     for folder in folders:
         folder.mkdir()
     return folders
 
 
-async def served(port: int, bundle: bytes) -> int:
+async def served_serial(port: int, bundle: bytes) -> int:
     """Return the serial number of the served certificate, or 0 if `bundle` does not verify it."""
     trust = ssl.create_default_context(cadata=bundle.decode())
     try:

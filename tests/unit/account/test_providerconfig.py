@@ -28,13 +28,13 @@ from freehold_controllers.account.providerconfig import ProviderConfigReconciler
 from freehold_controllers.reconciler import finalizer
 from freehold_controllers.reconciler.secret import CachedSecret
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import ACCOUNT, SETTINGS, Access, Api, Fuse, services
+from tests.unit.reconciler.world import ACCOUNT, SETTINGS, CrashingKube, CrashPoint, FakeConnector, build_dependencies
 
 KEY = Key(PROVIDER_CONFIG.kind, "n", "default")
-FACTS = SessionInfo("R", "A", "O", "A", "U", "R", "", "9")
+ACCOUNT_FACTS = SessionInfo("R", "A", "O", "A", "U", "R", "", "9")
 
 
-class Site(SnowflakeClient):
+class ProviderConfigEnv(SnowflakeClient):
     """A ProviderConfig with its Secret and RoleBinding, and a fake account to log in to.
 
     Attributes:
@@ -46,55 +46,57 @@ class Site(SnowflakeClient):
         super().__init__("test")
         self.failure: SnowflakeError | None = None
         self.events: list[tuple[str, str]] = []
-        self.kube = Api(Fuse(0, done=False))
+        self.kube = CrashingKube(CrashPoint(0, done=False))
         spec = {"account": "O-A", "credentials": {"secretRef": {"name": "s", "key": "password"}}}
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=spec, status={}, metadata={"generation": 1})
         self.kube.put(SECRETS, "s", "n")
         self.kube.put(ROLE_BINDINGS, "freehold-secrets", "n")
-        site = self
+        env = self
 
-        class Reading(Access):
+        class SecretReadingConnector(FakeConnector):
             async def settings(self, *_: Any) -> tuple[CachedSecret, ConnectionSettings]:
-                head = Object(site.kube.objects["secrets", "n", "s"])
+                head = Object(env.kube.objects["secrets", "n", "s"])
                 return CachedSecret(head.resource_version, {}, head), SETTINGS
 
-        self.outside = outside = services(self.kube, self, lambda: 0.0, self.events, read_only=read_only)
-        object.__setattr__(outside, "providers", Reading(ACCOUNT))
-        self.configs = ProviderConfigReconciler(outside)
+        self.dependencies = dependencies = build_dependencies(
+            self.kube, self, lambda: 0.0, self.events, read_only=read_only
+        )
+        object.__setattr__(dependencies, "connector", SecretReadingConnector(ACCOUNT))
+        self.reconciler = ProviderConfigReconciler(dependencies)
 
     async def verify(self, _settings: ConnectionSettings) -> SessionInfo:
         if self.failure:
             raise self.failure
-        return FACTS
+        return ACCOUNT_FACTS
 
-    async def look(self, failure: SnowflakeError | None = None) -> dict[str, tuple[str, str]]:
+    async def reconcile(self, failure: SnowflakeError | None = None) -> dict[str, tuple[str, str]]:
         """Reconcile the ProviderConfig and return (status, reason) by condition type."""
         self.failure = failure
         with suppress(RetryableError):
-            await self.configs(KEY, 0.0)
+            await self.reconciler(KEY, 0.0)
         return {each.type: (each.status, each.reason) for each in get_conditions(self.config)}
 
     @property
     def config(self) -> Object:
         return Object(self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"])
 
-    def change(self) -> None:
+    def change_spec(self) -> None:
         """Simulate a spec change by incrementing the generation."""
         self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["generation"] += 1
 
-    def touch(self) -> None:
+    def change_secret(self) -> None:
         """Simulate a Secret change by replacing its resourceVersion."""
         self.kube.objects["secrets", "n", "s"]["metadata"]["resourceVersion"] = "changed"
 
 
-READY, WELL = {"Ready": ("True", "Available")}, {"Ready": ("True", "Available"), "Synced": ("True", "Available")}
+READY, HEALTHY = {"Ready": ("True", "Available")}, {"Ready": ("True", "Available"), "Synced": ("True", "Available")}
 
 
 @pytest.fixture
-async def site() -> Site:
-    site = Site()
-    assert await site.look() == WELL
-    return site
+async def env() -> ProviderConfigEnv:
+    env = ProviderConfigEnv()
+    assert await env.reconcile() == HEALTHY
+    return env
 
 
 @pytest.mark.parametrize(
@@ -107,16 +109,16 @@ async def site() -> Site:
         SnowflakeError("too many", number=390701),
     ],
 )
-async def test_transient_login_failure_keeps_provider_ready(site: Site, failure: SnowflakeError) -> None:
-    since = site.config.status["account"]
-    assert await site.look(failure) == {**READY, "Synced": ("False", "PingFailed")}
-    told = len(site.events)
-    assert site.events[-1][0] == "PingFailed"
-    await site.look(failure)
-    assert len(site.events) == told
-    assert await site.look() == WELL
-    assert site.config.status["account"] == since
-    assert len(site.events) == told
+async def test_transient_login_failure_keeps_provider_ready(env: ProviderConfigEnv, failure: SnowflakeError) -> None:
+    account = env.config.status["account"]
+    assert await env.reconcile(failure) == {**READY, "Synced": ("False", "PingFailed")}
+    conditions = len(env.events)
+    assert env.events[-1][0] == "PingFailed"
+    await env.reconcile(failure)
+    assert len(env.events) == conditions
+    assert await env.reconcile() == HEALTHY
+    assert env.config.status["account"] == account
+    assert len(env.events) == conditions
 
 
 @pytest.mark.parametrize(
@@ -128,47 +130,47 @@ async def test_transient_login_failure_keeps_provider_ready(site: Site, failure:
     ],
 )
 async def test_permanent_login_failure_makes_provider_not_ready(
-    site: Site, failure: SnowflakeError, reason: str
+    env: ProviderConfigEnv, failure: SnowflakeError, reason: str
 ) -> None:
-    told = await site.look(failure)
-    assert (told["Ready"], told["Synced"]) == (("False", reason), ("False", reason))
+    conditions = await env.reconcile(failure)
+    assert (conditions["Ready"], conditions["Synced"]) == (("False", reason), ("False", reason))
 
 
-@pytest.mark.parametrize("change", [Site.change, Site.touch])
-async def test_changed_spec_or_secret_is_not_ready_until_verified(site: Site, change: Any) -> None:
-    change(site)
-    told = await site.look(Unreachable("503", error_class=ErrorClass.TRANSIENT))
-    assert told == {"Ready": ("False", "PingFailed"), "Synced": ("False", "PingFailed")}
+@pytest.mark.parametrize("change", [ProviderConfigEnv.change_spec, ProviderConfigEnv.change_secret])
+async def test_changed_spec_or_secret_is_not_ready_until_verified(env: ProviderConfigEnv, change: Any) -> None:
+    change(env)
+    conditions = await env.reconcile(Unreachable("503", error_class=ErrorClass.TRANSIENT))
+    assert conditions == {"Ready": ("False", "PingFailed"), "Synced": ("False", "PingFailed")}
 
 
 async def test_conditions_with_same_reason_record_one_event() -> None:
-    site = Site()
-    await site.look(CredentialsRefused("no", number=390100))
-    assert [reason for reason, _ in site.events] == ["CredentialsError"]
+    env = ProviderConfigEnv()
+    await env.reconcile(CredentialsRefused("no", number=390100))
+    assert [reason for reason, _ in env.events] == ["CredentialsError"]
 
 
 @pytest.mark.parametrize("read_only", [True, False])
 async def test_finalizer_is_not_removed_in_read_only_mode(read_only: bool) -> None:
-    site = Site(read_only=read_only)
-    metadata = site.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
+    env = ProviderConfigEnv(read_only=read_only)
+    metadata = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
     metadata |= {"deletionTimestamp": "2026-11-30T12:00:00Z", "finalizers": [finalizer.FINALIZER]}
     if not read_only:
-        await site.configs(KEY, 0.0)
-        assert (PROVIDER_CONFIG.path.plural, "n", "default") not in site.kube.objects
+        await env.reconciler(KEY, 0.0)
+        assert (PROVIDER_CONFIG.path.plural, "n", "default") not in env.kube.objects
         return
-    assert await site.look() == {"InUse": ("True", "InUse")}
-    assert site.config.finalizers == (finalizer.FINALIZER,)
-    assert "finalizers" not in site.kube.objects["secrets", "n", "s"]["metadata"]
+    assert await env.reconcile() == {"InUse": ("True", "InUse")}
+    assert env.config.finalizers == (finalizer.FINALIZER,)
+    assert "finalizers" not in env.kube.objects["secrets", "n", "s"]["metadata"]
 
 
-async def test_invalid_confirmation_records_one_event_per_value(site: Site) -> None:
-    def told() -> list[str]:
-        return [note for reason, note in site.events if reason == "ValidationFailed"]
+async def test_invalid_confirmation_records_one_event_per_value(env: ProviderConfigEnv) -> None:
+    def conditions() -> list[str]:
+        return [note for reason, note in env.events if reason == "ValidationFailed"]
 
-    metadata = site.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
+    metadata = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
     for value, count in (("tomorrow", 1), ("tomorrow", 1), ("2026-12-01T08:00:00Z", 1), ("2026-12-01T08:00:00", 2)):
         metadata["annotations"] = {CONFIRMED_UNTIL: value}
-        await site.look()
-        assert len(told()) == count
-    assert told()[0].startswith(f"annotation {CONFIRMED_UNTIL} is 'tomorrow', which is no time")
-    assert told()[0].endswith("write it as 2006-01-02T15:04:05Z")
+        await env.reconcile()
+        assert len(conditions()) == count
+    assert conditions()[0].startswith(f"annotation {CONFIRMED_UNTIL} is 'tomorrow', which is no time")
+    assert conditions()[0].endswith("write it as 2006-01-02T15:04:05Z")

@@ -24,20 +24,20 @@ ACCOUNT = "AWS_EU_CENTRAL_1.AB12345"
 
 
 @dataclass(frozen=True)
-class Cluster:
+class CliCluster:
     """An in-memory API server with a verified ProviderConfig `default` in namespaces a and b."""
 
     kube: MemoryKube
 
-    def run(self, *arguments: str, typed: str | None = None) -> Result:
+    def run(self, *arguments: str, stdin: str | None = None) -> Result:
         """Run `freehold` with the given arguments and standard input."""
-        return RUNNER.invoke(app, arguments, input=typed)
+        return RUNNER.invoke(app, arguments, input=stdin)
 
     def json(self, *arguments: str) -> Any:
         """Run a command with --output=json and return the parsed output."""
         return orjson.loads(self.run(*arguments, "--output=json").stdout)
 
-    def claim(
+    def add_claim(
         self, identity: Identity, namespace: str, name: str, *, kind: str = "Database", account: str = "ACME.PROD"
     ) -> None:
         """Create a claim held by the given resource."""
@@ -45,7 +45,7 @@ class Cluster:
         holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1")
         asyncio.run(acquire(ClaimStore(self.kube), new_claim(identity, account, holder)))
 
-    def database(self, namespace: str, name: str, database: str, **spec: Any) -> None:
+    def add_database(self, namespace: str, name: str, database: str, **spec: Any) -> None:
         """Create a Database resource."""
         self.put("Database", namespace, name, {"name": database, **spec})
 
@@ -53,7 +53,7 @@ class Cluster:
         """Create or replace a resource."""
         self.kube.put(KINDS[kind].resource.path, name, namespace, spec=dict(spec))
 
-    def prove(self, identity: Identity) -> None:
+    def record_ownership(self, identity: Identity) -> None:
         """Add proof of ownership to a claim."""
 
         async def write() -> None:
@@ -65,7 +65,7 @@ class Cluster:
 
         asyncio.run(write())
 
-    def later(self) -> None:
+    def expire_grace(self) -> None:
         """Advance the clock past the grace period of all claims."""
         self.kube.advance(2 * GRACE_PERIOD)
 

@@ -11,29 +11,29 @@ from freehold.cli import register
 from freehold.identity import Identity, Name
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import Forbidden, Unavailable
-from tests.unit.cli.cluster import ACCOUNT, Cluster
+from tests.unit.cli.cluster import ACCOUNT, CliCluster
 
 DATABASES = KINDS["Database"].resource.path
 SALES = Identity(ACCOUNT, "DATABASE", Name(("SALES",)))
 LOADING = Identity(ACCOUNT, "WAREHOUSE", Name(("LOADING",)))
-ELSEWHERE = Identity("R.OTHER", "DATABASE", Name(("SALES",)))
+OTHER_ACCOUNT_SALES = Identity("R.OTHER", "DATABASE", Name(("SALES",)))
 
 
 @pytest.fixture
-def filled(cluster: Cluster) -> Cluster:
+def populated(cluster: CliCluster) -> CliCluster:
     """Create three claims: one with a live holder, one with a deleted holder and one in another account."""
-    cluster.claim(SALES, "a", "sales")
-    cluster.database("a", "sales", "SALES")
-    cluster.prove(SALES)
-    cluster.claim(LOADING, "b", "loading", kind="Warehouse")
-    cluster.claim(ELSEWHERE, "b", "sales", account="ACME.TEST")
-    cluster.database("b", "sales", "SALES")
-    cluster.later()
+    cluster.add_claim(SALES, "a", "sales")
+    cluster.add_database("a", "sales", "SALES")
+    cluster.record_ownership(SALES)
+    cluster.add_claim(LOADING, "b", "loading", kind="Warehouse")
+    cluster.add_claim(OTHER_ACCOUNT_SALES, "b", "sales", account="ACME.TEST")
+    cluster.add_database("b", "sales", "SALES")
+    cluster.expire_grace()
     return cluster
 
 
-def test_list_shows_owner_account_object_proof_and_age(filled: Cluster) -> None:
-    heading, *rows = filled.run("claims", "list").stdout.splitlines()
+def test_list_shows_owner_account_object_proof_and_age(populated: CliCluster) -> None:
+    heading, *rows = populated.run("claims", "list").stdout.splitlines()
     assert heading.split() == ["KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "EVIDENCE", "AGE"]
     assert [row.split() for row in rows] == [
         ["Database", "a/sales", "ACME.PROD", "DATABASE", '"SALES"', "created", "3m"],
@@ -57,108 +57,110 @@ def test_list_shows_owner_account_object_proof_and_age(filled: Cluster) -> None:
         (["--liveness=free", "--liveness=live"], ["a/sales", "b/sales", "b/loading"]),
     ],
 )
-def test_list_filters_by_claim_fields_and_liveness(filled: Cluster, options: list[str], owners: list[str]) -> None:
-    assert [row.split()[1] for row in filled.run("claims", "list", *options).stdout.splitlines()[1:]] == owners
+def test_list_filters_by_claim_fields_and_liveness(
+    populated: CliCluster, options: list[str], owners: list[str]
+) -> None:
+    assert [row.split()[1] for row in populated.run("claims", "list", *options).stdout.splitlines()[1:]] == owners
 
 
-def test_liveness_is_unknown_when_holders_cannot_be_read(filled: Cluster) -> None:
+def test_liveness_is_unknown_when_holders_cannot_be_read(populated: CliCluster) -> None:
     def forbid(_verb: str, plural: str, _name: str) -> None:
         if plural != CLAIM.path.plural:
             raise Forbidden(403, "Forbidden", "no")
 
-    filled.kube.before = forbid
-    assert {each["liveness"] for each in filled.json("claims", "list", "--liveness=unknown")} == {"unknown"}
+    populated.kube.before_request = forbid
+    assert {each["liveness"] for each in populated.json("claims", "list", "--liveness=unknown")} == {"unknown"}
 
 
-def test_liveness_check_lists_each_type_once_per_namespace(cluster: Cluster) -> None:
+def test_liveness_check_lists_each_type_once_per_namespace(cluster: CliCluster) -> None:
     for number in range(2 * register.LIVENESS_BATCH_SIZE):
-        cluster.claim(Identity(ACCOUNT, "DATABASE", Name((f"D{number}",))), "a", f"d{number}")
-        cluster.database("a", f"d{number}", f"D{number}")
-    cluster.later()
-    asked: list[tuple[str, str]] = []
-    cluster.kube.before = lambda verb, plural, _name: asked.append((verb, plural))
+        cluster.add_claim(Identity(ACCOUNT, "DATABASE", Name((f"D{number}",))), "a", f"d{number}")
+        cluster.add_database("a", f"d{number}", f"D{number}")
+    cluster.expire_grace()
+    requests: list[tuple[str, str]] = []
+    cluster.kube.before_request = lambda verb, plural, _name: requests.append((verb, plural))
     assert len(cluster.json("claims", "list", "--liveness=live")) == 2 * register.LIVENESS_BATCH_SIZE
-    assert asked == [("list", "claims"), ("list", "databases"), ("list", "providerconfigs")]
+    assert requests == [("list", "claims"), ("list", "databases"), ("list", "providerconfigs")]
 
 
-def test_list_exits_1_when_empty_and_2_for_unknown_kind(filled: Cluster) -> None:
-    assert filled.run("claims", "list", "--namespace=c").exit_code == 1
-    wrong = filled.run("claims", "list", "--kind=tabel")
+def test_list_exits_1_when_empty_and_2_for_unknown_kind(populated: CliCluster) -> None:
+    assert populated.run("claims", "list", "--namespace=c").exit_code == 1
+    wrong = populated.run("claims", "list", "--kind=tabel")
     assert wrong.exit_code == 2
     assert "there is no kind 'tabel': it is one of" in wrong.stderr
 
 
-def test_show_accepts_claim_name_or_object_name(filled: Cluster) -> None:
-    by_object = filled.run("claims", "show", "sales", "--account=ACME.PROD")
-    assert by_object.stdout == filled.run("claims", "show", SALES.hash).stdout
+def test_show_accepts_claim_name_or_object_name(populated: CliCluster) -> None:
+    by_object = populated.run("claims", "show", "sales", "--account=ACME.PROD")
+    assert by_object.stdout == populated.run("claims", "show", SALES.hash).stdout
     shown = dict(line.split("   ", 1) for line in by_object.stdout.splitlines())
-    facts = {name.strip(): value.strip() for name, value in shown.items()}
-    assert facts["claim"] == SALES.hash
-    assert facts["account"] == f"ACME.PROD ({ACCOUNT})"
-    assert facts["holder"] == "Database a/sales"
-    assert facts["liveness"] == "live"
-    assert facts["evidence"].startswith("created at 2026-11-30")
-    document = filled.json("claims", "show", SALES.hash)
+    fields = {name.strip(): value.strip() for name, value in shown.items()}
+    assert fields["claim"] == SALES.hash
+    assert fields["account"] == f"ACME.PROD ({ACCOUNT})"
+    assert fields["holder"] == "Database a/sales"
+    assert fields["liveness"] == "live"
+    assert fields["evidence"].startswith("created at 2026-11-30")
+    document = populated.json("claims", "show", SALES.hash)
     assert document["identity"]["namespaceClass"] == "DATABASE"
     assert document["evidence"]["role"] == "R"
 
 
-def test_release_rejects_ambiguous_name(filled: Cluster) -> None:
-    result = filled.run("claims", "release", "sales", "--yes", "--force")
+def test_release_rejects_ambiguous_name(populated: CliCluster) -> None:
+    result = populated.run("claims", "release", "sales", "--yes", "--force")
     assert result.exit_code == 2
     assert 'DATABASE "SALES" in ACME.PROD, DATABASE "SALES" in ACME.TEST' in result.stderr
-    assert len(filled.claims) == 3
+    assert len(populated.claims) == 3
 
 
-@pytest.mark.parametrize("which", ["nothing", SALES.hash[::-1]])
-def test_show_exits_1_for_missing_claim(cluster: Cluster, which: str) -> None:
-    assert cluster.run("claims", "show", which).exit_code == 1
+@pytest.mark.parametrize("name", ["nothing", SALES.hash[::-1]])
+def test_show_exits_1_for_missing_claim(cluster: CliCluster, name: str) -> None:
+    assert cluster.run("claims", "show", name).exit_code == 1
 
 
-def test_orphaned_claim_is_released_after_typing_object_name(filled: Cluster) -> None:
-    result = filled.run("claims", "release", "loading", typed='"LOADING"\n')
+def test_orphaned_claim_is_released_after_typing_object_name(populated: CliCluster) -> None:
+    result = populated.run("claims", "release", "loading", stdin='"LOADING"\n')
     assert result.exit_code == 0, result.stderr
-    assert filled.claims == {SALES.hash, ELSEWHERE.hash}
+    assert populated.claims == {SALES.hash, OTHER_ACCOUNT_SALES.hash}
 
 
-@pytest.mark.parametrize("typed", ["LOADING\n", "y\n", "\n", ""])
-def test_release_is_aborted_on_wrong_confirmation(filled: Cluster, typed: str) -> None:
-    assert filled.run("claims", "release", "loading", typed=typed).exit_code == 1
-    assert LOADING.hash in filled.claims
+@pytest.mark.parametrize("stdin", ["LOADING\n", "y\n", "\n", ""])
+def test_release_is_aborted_on_wrong_confirmation(populated: CliCluster, stdin: str) -> None:
+    assert populated.run("claims", "release", "loading", stdin=stdin).exit_code == 1
+    assert LOADING.hash in populated.claims
 
 
-def test_releasing_live_claim_requires_force(filled: Cluster) -> None:
-    refused = filled.run("claims", "release", SALES.hash, "--yes")
+def test_releasing_live_claim_requires_force(populated: CliCluster) -> None:
+    refused = populated.run("claims", "release", SALES.hash, "--yes")
     assert refused.exit_code == 1
     assert "the claim is live: delete Database a/sales" in refused.stderr
-    assert SALES.hash in filled.claims
-    forced = filled.run("claims", "release", SALES.hash, "--yes", "--force")
+    assert SALES.hash in populated.claims
+    forced = populated.run("claims", "release", SALES.hash, "--yes", "--force")
     assert forced.exit_code == 0
     assert "Database a/sales loses the object" in forced.stderr
     assert "the proof of ownership goes" in forced.stderr
-    assert SALES.hash not in filled.claims
+    assert SALES.hash not in populated.claims
 
 
-def test_claim_is_not_released_when_holder_cannot_be_read(filled: Cluster) -> None:
+def test_claim_is_not_released_when_holder_cannot_be_read(populated: CliCluster) -> None:
     def fail(_verb: str, plural: str, _name: str) -> None:
         if plural == "warehouses":
             raise Unavailable(0, "", "no answer")
 
-    filled.kube.before = fail
-    result = filled.run("claims", "release", "loading", "--yes")
+    populated.kube.before_request = fail
+    result = populated.run("claims", "release", "loading", "--yes")
     assert result.exit_code == 1
     assert "it isn't known whether Warehouse b/loading still stands for the object" in result.stderr
-    assert LOADING.hash in filled.claims
+    assert LOADING.hash in populated.claims
 
 
-def test_claim_changed_during_confirmation_is_not_released(filled: Cluster) -> None:
+def test_claim_changed_during_confirmation_is_not_released(populated: CliCluster) -> None:
     def take(verb: str, plural: str, name: str) -> None:
         if (verb, plural) == ("delete", CLAIM.path.plural):
-            stored: dict[str, Any] = filled.kube.objects[plural, "", name]
+            stored: dict[str, Any] = populated.kube.objects[plural, "", name]
             stored["metadata"]["resourceVersion"] = "taken"
 
-    filled.kube.before = take
-    result = filled.run("claims", "release", "loading", "--yes")
+    populated.kube.before_request = take
+    result = populated.run("claims", "release", "loading", "--yes")
     assert result.exit_code == 1
     assert "taken or changed meanwhile" in result.stderr
-    assert LOADING.hash in filled.claims
+    assert LOADING.hash in populated.claims

@@ -9,13 +9,13 @@ from rich.console import Console
 
 from freehold.cli import app, console
 from freehold.identity import Identity, Name
-from tests.unit.cli.cluster import ACCOUNT, RUNNER, Cluster
+from tests.unit.cli.cluster import ACCOUNT, RUNNER, CliCluster
 
 LONG = Identity(ACCOUNT, "DATABASE", Name(("Z" * 200,)))
 
 
-def test_rows_are_not_wrapped_without_terminal(cluster: Cluster) -> None:
-    cluster.claim(LONG, "a", "long")
+def test_rows_are_not_wrapped_without_terminal(cluster: CliCluster) -> None:
+    cluster.add_claim(LONG, "a", "long")
     lines = cluster.run("claims", "list").stdout.splitlines()
     assert len(lines) == 2
     assert LONG.fqn in lines[1]
@@ -24,16 +24,16 @@ def test_rows_are_not_wrapped_without_terminal(cluster: Cluster) -> None:
 @pytest.fixture
 def terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     """Write output to a terminal of 60 columns."""
-    drawn = Console(force_terminal=True, color_system="standard", width=60, soft_wrap=True, highlight=False)
-    monkeypatch.setattr(console, "out", drawn)
+    terminal_console = Console(force_terminal=True, color_system="standard", width=60, soft_wrap=True, highlight=False)
+    monkeypatch.setattr(console, "out", terminal_console)
 
 
 @pytest.mark.usefixtures("terminal")
 def test_terminal_output_wraps_long_names_and_uses_color(capsys: pytest.CaptureFixture[str]) -> None:
     console.print_table(("FQN", "EVIDENCE"), [(LONG.fqn, "created")])
-    shown = capsys.readouterr().out
-    assert "\x1b[36mcreated" in shown
-    assert shown.count("Z") == len(LONG.parts[0])
+    output = capsys.readouterr().out
+    assert "\x1b[36mcreated" in output
+    assert output.count("Z") == len(LONG.parts[0])
 
 
 @pytest.mark.usefixtures("terminal")

@@ -11,19 +11,21 @@ from freehold.cli.doctor import admission, members
 from freehold.cli.doctor.findings import FindingStatus
 from freehold.kube.objects import Object
 from freehold.placement import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL, SHARD_COUNT, ShardAssignment, ShardOwner
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 
 NOW = datetime.now(UTC)
 CONTROLLER = "freehold-schema"
 LABELS = {CONTROLLER_LABEL: CONTROLLER}
-HALVES = ShardAssignment(1, {each: ShardOwner("ab"[each % 2], 1) for each in range(SHARD_COUNT)}).annotation_value
+EVEN_ASSIGNMENT = ShardAssignment(
+    1, {each: ShardOwner("ab"[each % 2], 1) for each in range(SHARD_COUNT)}
+).annotation_value
 
 
-def assignment(text: str = HALVES) -> Object:
+def assignment_lease(text: str = EVEN_ASSIGNMENT) -> Object:
     return Object({"metadata": {"name": CONTROLLER, "labels": LABELS, "annotations": {ASSIGNMENT_ANNOTATION: text}}})
 
 
-def member(name: str, *, ago: int = 0, skew: int = 0) -> Object:
+def replica_lease(name: str, *, ago: int = 0, skew: int = 0) -> Object:
     written = NOW - timedelta(seconds=ago)
     renewed = written + timedelta(seconds=skew)
     return Object(
@@ -39,37 +41,46 @@ def member(name: str, *, ago: int = 0, skew: int = 0) -> Object:
     [(-1, FindingStatus.ERROR), (70, FindingStatus.OK), (85, FindingStatus.WARNING), (91, FindingStatus.ERROR)],
 )
 def test_certificate_status_depends_on_age(age: int, status: FindingStatus) -> None:
-    leaf = Authority().issue("webhook", valid=(NOW, NOW + timedelta(days=90)))
-    ((found, _),) = admission.evaluate_certificate(parsed(leaf.certificate), (), NOW + timedelta(days=age))
-    assert found is status
+    leaf = LocalCA().issue("webhook", valid=(NOW, NOW + timedelta(days=90)))
+    ((result, _),) = admission.evaluate_certificate(parsed(leaf.certificate), (), NOW + timedelta(days=age))
+    assert result is status
 
 
 def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
-    leaf, stranger = Authority().issue("webhook"), Authority().pair
-    *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(stranger.certificate), NOW)
+    leaf, other_ca = LocalCA().issue("webhook"), LocalCA().pair
+    *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(other_ca.certificate), NOW)
     assert last == (FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it")
 
 
 @pytest.mark.parametrize(
-    ("leases", "status", "told"),
+    ("leases", "status", "expected"),
     [
-        ([assignment(), member("a"), member("b", skew=-600)], FindingStatus.OK, "by 2 replicas (32 + 32)"),
         (
-            [assignment(), member("a"), member("b", ago=16, skew=600)],
+            [assignment_lease(), replica_lease("a"), replica_lease("b", skew=-600)],
+            FindingStatus.OK,
+            "by 2 replicas (32 + 32)",
+        ),
+        (
+            [assignment_lease(), replica_lease("a"), replica_lease("b", ago=16, skew=600)],
             FindingStatus.WARNING,
             "32 of 64 partitions have no",
         ),
-        ([assignment(), member("a", ago=16)], FindingStatus.ERROR, "no replica renews"),
-        ([assignment("{"), member("a")], FindingStatus.ERROR, "can't be read"),
-        ([member("a")], FindingStatus.WARNING, "64 of 64"),
+        ([assignment_lease(), replica_lease("a", ago=16)], FindingStatus.ERROR, "no replica renews"),
+        ([assignment_lease("{"), replica_lease("a")], FindingStatus.ERROR, "can't be read"),
+        ([replica_lease("a")], FindingStatus.WARNING, "64 of 64"),
     ],
 )
-def test_replica_liveness_uses_api_server_clock(leases: list[Object], status: FindingStatus, told: str) -> None:
-    found, message = members.evaluate_shard_coverage(CONTROLLER, leases, NOW)
-    assert (found, told in message) == (status, True), message
+def test_replica_liveness_uses_api_server_clock(leases: list[Object], status: FindingStatus, expected: str) -> None:
+    result, message = members.evaluate_shard_coverage(CONTROLLER, leases, NOW)
+    assert (result, expected in message) == (status, True), message
 
 
 def test_every_skewed_clock_is_reported() -> None:
-    leases = [assignment(), member("a", ago=9), member("b", skew=-90), member("dead", ago=60, skew=90)]
-    found = members.evaluate_clock_skew(leases, NOW, NOW + timedelta(seconds=45))
-    assert found.message == "clocks differ from the API server's: b (-90 s), this machine (+45 s)"
+    leases = [
+        assignment_lease(),
+        replica_lease("a", ago=9),
+        replica_lease("b", skew=-90),
+        replica_lease("dead", ago=60, skew=90),
+    ]
+    result = members.evaluate_clock_skew(leases, NOW, NOW + timedelta(seconds=45))
+    assert result.message == "clocks differ from the API server's: b (-90 s), this machine (+45 s)"

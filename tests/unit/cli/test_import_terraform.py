@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from freehold.cli import app
 from freehold.terraform import KINDS_BY_TERRAFORM_TYPE
-from tests.harness.terraform import RESOURCES, imported
+from tests.harness.terraform import RESOURCES, run_import
 
 ADOPTS = {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
 IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
@@ -37,29 +37,29 @@ IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
     ],
 )
 def test_only_explicitly_set_attributes_are_imported(address: str, spec: dict[str, Any]) -> None:
-    assert yaml.safe_load(imported({address: RESOURCES[address]}).stdout)["spec"] == spec | ADOPTS
+    assert yaml.safe_load(run_import({address: RESOURCES[address]}).stdout)["spec"] == spec | ADOPTS
 
 
 def test_a_password_is_reported_as_unmanaged_and_never_printed() -> None:
-    result = imported(RESOURCES)
+    result = run_import(RESOURCES)
     assert "snowflake_user.this: left unmanaged: password\n" in result.stderr
     assert "Never-Printed" not in result.output
 
 
 def test_resource_names_are_unique() -> None:
-    found = list(yaml.safe_load_all(imported(RESOURCES, "-n", "data").stdout))
-    assert len({(each["kind"], each["metadata"]["name"]) for each in found}) == len(RESOURCES)
-    assert found[-1]["metadata"] == {"name": "layer-raw-this", "namespace": "data"}
+    manifests = list(yaml.safe_load_all(run_import(RESOURCES, "-n", "data").stdout))
+    assert len({(each["kind"], each["metadata"]["name"]) for each in manifests}) == len(RESOURCES)
+    assert manifests[-1]["metadata"] == {"name": "layer-raw-this", "namespace": "data"}
 
 
 def test_dotted_names_keep_their_case_and_argument_types() -> None:
     values = {"to_share": "S", "privileges": ["USAGE"], "on_function": 'db."a.(b".f(NUMBER, VARCHAR)'}
-    result = imported({"snowflake_grant_privileges_to_share.f": {"values": values}})
+    result = run_import({"snowflake_grant_privileges_to_share.f": {"values": values}})
     assert yaml.safe_load(result.stdout)["spec"]["onFunction"] == '"db"."a.(b"."f"(NUMBER, VARCHAR)'
 
 
 @pytest.mark.parametrize(
-    ("address", "values", "why"),
+    ("address", "values", "message"),
     [
         ("snowflake_account.a", {}, "snowflake_account is not supported"),
         ("snowflake_warehouse.a", {"name": "A", "warehouse_size": "HUGE"}, "spec.warehouseSize"),
@@ -67,12 +67,12 @@ def test_dotted_names_keep_their_case_and_argument_types() -> None:
     ],
 )
 def test_skipped_resources_are_reported_and_omitted_from_addresses(
-    address: str, values: dict[str, Any], why: str
+    address: str, values: dict[str, Any], message: str
 ) -> None:
     others = {each: {"values": {"name": "A"}} for each in ("snowflake_share.a", "data.snowflake_share.a", "aws_vpc.a")}
-    result = imported({address: {"values": values}, **others}, "--addresses")
+    result = run_import({address: {"values": values}, **others}, "--addresses")
     assert (result.exit_code, result.stdout) == (1, "snowflake_share.a\n")
-    assert why in result.stderr
+    assert message in result.stderr
     assert "skipped 1 of 2" in result.stderr
 
 

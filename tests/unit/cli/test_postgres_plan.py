@@ -22,7 +22,7 @@ from freehold.postgres.common import POSTGRES_GROUP
 from freehold.postgres.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec
 from freehold.postgres.objects import CNPG_CLUSTERS, POOLERS, ChildOwner
 from freehold.resolve import account_from_object, live_getter, resolve_account
-from tests.unit.cli.cluster import Cluster
+from tests.unit.cli.cluster import CliCluster
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",
@@ -45,12 +45,12 @@ def postgres(**spec: Any) -> dict[str, Any]:
     return manifest("PostgresCluster", "orders", {"class": "standard", **spec})
 
 
-def databases(*names: str, resource: str = "app", **facts: Any) -> dict[str, Any]:
-    entries = [{"name": each, **facts} for each in names]
+def databases(*names: str, resource: str = "app", **fields: Any) -> dict[str, Any]:
+    entries = [{"name": each, **fields} for each in names]
     return manifest("PostgresDatabase", resource, {"clusterRef": {"name": "orders"}, "databases": entries})
 
 
-def store(cluster: Cluster, *manifests: dict[str, Any]) -> None:
+def store(cluster: CliCluster, *manifests: dict[str, Any]) -> None:
     """Store resources as if they had been applied."""
     for each in manifests:
         path = CUSTOM_KINDS[each["kind"]].resource.path
@@ -58,7 +58,7 @@ def store(cluster: Cluster, *manifests: dict[str, Any]) -> None:
         cluster.kube.put(path, metadata["name"], metadata.get("namespace", ""), spec=each["spec"])
 
 
-def make(cluster: Cluster, body: Mapping[str, Any]) -> None:
+def create_child(cluster: CliCluster, body: Mapping[str, Any]) -> None:
     """Create a planned child object, owned by PostgresCluster a/orders."""
     path = {each.kind: each for each in (CNPG_CLUSTERS, POOLERS)}[body["kind"]]
     resource = cluster.kube.objects["postgresclusters", "a", "orders"]
@@ -67,7 +67,7 @@ def make(cluster: Cluster, body: Mapping[str, Any]) -> None:
     cluster.kube.put(path, metadata["name"], "a", spec=copy.deepcopy(body["spec"]), metadata=metadata)
 
 
-def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any]) -> tuple[list[dict[str, Any]], int]:
+def plan(cluster: CliCluster, folder: Path, *manifests: dict[str, Any]) -> tuple[list[dict[str, Any]], int]:
     """Run a plan, check that it did not write to the cluster, and return (entries, exit code)."""
     file = folder / "manifests.yaml"
     file.write_text(yaml.safe_dump_all(manifests))
@@ -77,20 +77,20 @@ def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any]) -> tuple[li
     return orjson.loads(result.stdout), result.exit_code
 
 
-def running(cluster: Cluster, folder: Path) -> None:
+def create_cluster(cluster: CliCluster, folder: Path) -> None:
     """Store the class, the cluster and the child objects that its plan would create."""
     entries, _ = plan(cluster, folder, class_(), postgres())
     store(cluster, class_(), postgres())
     for each in entries:
         if each["action"] == "create":
-            make(cluster, each["manifest"])
+            create_child(cluster, each["manifest"])
 
 
 def actions(entries: list[dict[str, Any]]) -> dict[str, str]:
     return {each["object"] or each["kind"]: each["action"] for each in entries}
 
 
-def test_new_resources_plan_their_child_objects(cluster: Cluster, tmp_path: Path) -> None:
+def test_new_resources_plan_their_child_objects(cluster: CliCluster, tmp_path: Path) -> None:
     entries, code = plan(cluster, tmp_path, databases("app", "web"), postgres(pgHBA=["local all all peer"]), class_())
     assert (actions(entries), code) == (
         {
@@ -109,15 +109,15 @@ def test_new_resources_plan_their_child_objects(cluster: Cluster, tmp_path: Path
     assert not any(each["statements"] for each in entries)
 
 
-def test_cluster_in_sync_is_unchanged(cluster: Cluster, tmp_path: Path) -> None:
-    running(cluster, tmp_path)
+def test_cluster_in_sync_is_unchanged(cluster: CliCluster, tmp_path: Path) -> None:
+    create_cluster(cluster, tmp_path)
     entries, code = plan(cluster, tmp_path, postgres())
     assert set(actions(entries).values()) == {"none"}
     assert code == 0
 
 
-def test_a_merge_patch_is_shown_field_by_field(cluster: Cluster, tmp_path: Path) -> None:
-    running(cluster, tmp_path)
+def test_a_merge_patch_is_shown_field_by_field(cluster: CliCluster, tmp_path: Path) -> None:
+    create_cluster(cluster, tmp_path)
     changed = postgres(instances=1, storage="60Gi", postgresqlConfig={"work_mem": "64MB"})
     entries, code = plan(cluster, tmp_path, changed)
     assert code == 2
@@ -130,15 +130,15 @@ def test_a_merge_patch_is_shown_field_by_field(cluster: Cluster, tmp_path: Path)
     assert by_object["Pooler orders-pooler-ro"]["action"] == "drop"
 
 
-def test_class_change_shows_effect_on_its_clusters(cluster: Cluster, tmp_path: Path) -> None:
-    running(cluster, tmp_path)
+def test_class_change_shows_effect_on_its_clusters(cluster: CliCluster, tmp_path: Path) -> None:
+    create_cluster(cluster, tmp_path)
     entries, _ = plan(cluster, tmp_path, class_(primaryUpdateMethod="switchover"))
     (altered,) = (each for each in entries if each["action"] == "alter")
     assert (altered["kind"], altered["object"]) == ("PostgresCluster", "Cluster orders")
     assert [each["name"] for each in altered["fields"]] == ["spec.primaryUpdateMethod"]
 
 
-def test_foreign_cluster_is_refused_unless_adopted(cluster: Cluster, tmp_path: Path) -> None:
+def test_foreign_cluster_is_refused_unless_adopted(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres())
     cluster.kube.put(CNPG_CLUSTERS, "orders", "a", spec={"instances": 1})
     entries, code = plan(cluster, tmp_path, postgres())
@@ -149,7 +149,7 @@ def test_foreign_cluster_is_refused_unless_adopted(cluster: Cluster, tmp_path: P
     assert actions(entries)["Cluster orders"] == "adopt"
 
 
-def test_database_owned_by_another_resource_is_refused(cluster: Cluster, tmp_path: Path) -> None:
+def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", resource="first"))
     spec = PostgresDatabaseSpec.model_validate(databases("app")["spec"])
 
@@ -167,7 +167,7 @@ def test_database_owned_by_another_resource_is_refused(cluster: Cluster, tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("changed", "why"),
+    ("changed", "message"),
     [
         (postgres(postgresVersion="16"), "older than the class's 17"),
         (postgres(storage="10Gi"), "10Gi is less than the 50Gi that there is"),
@@ -176,14 +176,16 @@ def test_database_owned_by_another_resource_is_refused(cluster: Cluster, tmp_pat
         (databases("postgres"), "is a database of PostgreSQL's own"),
     ],
 )
-def test_admission_denials_are_reported(cluster: Cluster, tmp_path: Path, changed: dict[str, Any], why: str) -> None:
+def test_admission_denials_are_reported(
+    cluster: CliCluster, tmp_path: Path, changed: dict[str, Any], message: str
+) -> None:
     store(cluster, class_(), postgres())
     ((entry,), code) = plan(cluster, tmp_path, changed)
     assert (entry["action"], code) == ("refuse", 1)
-    assert why in entry["why"]
+    assert message in entry["why"]
 
 
-def test_removed_database_follows_deletion_policy(cluster: Cluster, tmp_path: Path) -> None:
+def test_removed_database_follows_deletion_policy(cluster: CliCluster, tmp_path: Path) -> None:
     retained = {"name": "kept", "deletionPolicy": "Retain"}
     before = databases("app", "gone")
     before["spec"]["databases"].append(retained)
@@ -192,7 +194,7 @@ def test_removed_database_follows_deletion_policy(cluster: Cluster, tmp_path: Pa
     assert actions(entries) == {"Database app-app": "create", "database gone": "drop", "database kept": "none"}
 
 
-def test_adopted_database_is_retained_by_default(cluster: Cluster, tmp_path: Path) -> None:
+def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", "old"))
     account = account_from_object(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))
     holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="app", uid="1")
@@ -204,7 +206,7 @@ def test_adopted_database_is_retained_by_default(cluster: Cluster, tmp_path: Pat
     assert actions(plan(cluster, tmp_path, databases("app"))[0])["database old"] == "none"
 
 
-def test_text_and_markdown_output_show_child_manifests(cluster: Cluster, tmp_path: Path) -> None:
+def test_text_and_markdown_output_show_child_manifests(cluster: CliCluster, tmp_path: Path) -> None:
     file = tmp_path / "manifests.yaml"
     file.write_text(yaml.safe_dump_all([class_(), postgres()]))
     text = cluster.run("plan", "-f", str(file)).stdout

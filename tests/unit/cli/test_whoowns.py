@@ -9,18 +9,18 @@ from freehold.identity import Identity, Name
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unavailable
 from freehold.slots import grant, object_part
-from tests.unit.cli.cluster import ACCOUNT, Cluster
+from tests.unit.cli.cluster import ACCOUNT, CliCluster
 
 
-def named(namespace_class: str, *parts: str, account: str = ACCOUNT) -> Identity:
+def make_identity(namespace_class: str, *parts: str, account: str = ACCOUNT) -> Identity:
     return Identity(account, namespace_class, Name(parts))
 
 
 @pytest.mark.parametrize(
     "text", ["db.schema.orders", 'DB."SCHEMA".orders', '"DB"."SCHEMA"."ORDERS"', " DB.SCHEMA.ORDERS "]
 )
-def test_unquoted_identifiers_are_uppercased(cluster: Cluster, text: str) -> None:
-    cluster.claim(named("TABLE", "DB", "SCHEMA", "ORDERS"), "a", "orders", kind="Table")
+def test_unquoted_identifiers_are_uppercased(cluster: CliCluster, text: str) -> None:
+    cluster.add_claim(make_identity("TABLE", "DB", "SCHEMA", "ORDERS"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", text)
     assert result.exit_code == 0
     assert result.stdout.splitlines()[1].split()[:5] == [
@@ -32,27 +32,27 @@ def test_unquoted_identifiers_are_uppercased(cluster: Cluster, text: str) -> Non
     ]
 
 
-def test_unowned_object_exits_1(cluster: Cluster) -> None:
-    cluster.claim(named("TABLE", "DB", "S", "ORDERS"), "a", "orders", kind="Table")
+def test_unowned_object_exits_1(cluster: CliCluster) -> None:
+    cluster.add_claim(make_identity("TABLE", "DB", "S", "ORDERS"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "DB.S")
     assert (result.exit_code, result.stdout) == (1, "")
     assert result.stderr == 'error: no resource of this cluster owns "DB"."S"\n'
 
 
-def test_name_differing_only_in_case_is_suggested(cluster: Cluster) -> None:
-    cluster.claim(named("TABLE", "DB", "S", "orders"), "a", "orders", kind="Table")
+def test_name_differing_only_in_case_is_suggested(cluster: CliCluster) -> None:
+    cluster.add_claim(make_identity("TABLE", "DB", "S", "orders"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "db.s.orders")
     assert result.exit_code == 1
     assert 'but there is "DB"."S"."orders": put in double quotes' in result.stderr
 
 
-def test_all_matches_are_listed_unless_filtered(cluster: Cluster) -> None:
-    cluster.claim(named("DATABASE", "X"), "a", "x")
-    cluster.claim(named("WAREHOUSE", "X"), "a", "x", kind="Warehouse")
-    cluster.claim(named("DATABASE", "X", account="R.OTHER"), "b", "x", account="ACME.TEST")
-    found = cluster.run("whoowns", "x")
-    assert found.exit_code == 0
-    assert "warning: 3 objects have that name" in found.stderr
+def test_all_matches_are_listed_unless_filtered(cluster: CliCluster) -> None:
+    cluster.add_claim(make_identity("DATABASE", "X"), "a", "x")
+    cluster.add_claim(make_identity("WAREHOUSE", "X"), "a", "x", kind="Warehouse")
+    cluster.add_claim(make_identity("DATABASE", "X", account="R.OTHER"), "b", "x", account="ACME.TEST")
+    result = cluster.run("whoowns", "x")
+    assert result.exit_code == 0
+    assert "warning: 3 objects have that name" in result.stderr
     narrowed = cluster.run("whoowns", "x", "--account", "acme-prod", "--kind", "db")
     assert len(narrowed.stdout.splitlines()) == 2
     assert narrowed.stderr == ""
@@ -60,24 +60,24 @@ def test_all_matches_are_listed_unless_filtered(cluster: Cluster) -> None:
     assert cluster.run("whoowns", "x", "--account", "r.other").stdout.splitlines()[1].split()[1] == "b/x"
 
 
-def test_function_is_found_by_name_or_normalized_signature(cluster: Cluster) -> None:
+def test_function_is_found_by_name_or_normalized_signature(cluster: CliCluster) -> None:
     for types in (["int"], ["text", "vector(float, 3)"], []):
         identity = Identity(ACCOUNT, "FUNCTION", Name(("DB", "S", "F"), signature(types)))
-        cluster.claim(identity, "a", f"f{len(types)}", kind="Function")
+        cluster.add_claim(identity, "a", f"f{len(types)}", kind="Function")
     assert len(cluster.json("whoowns", "db.s.f")) == 3
     for text, owner in (("db.s.f (BIGINT)", "f1"), ("db.s.f(VARCHAR(10), vector(FLOAT, 3))", "f2"), ("db.s.f()", "f0")):
         assert [each["holder"]["name"] for each in cluster.json("whoowns", text)] == [owner]
 
 
-def test_grant_is_found_by_its_printed_form(cluster: Cluster) -> None:
-    slot = grant("SELECT", object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R"))
-    cluster.claim(Identity(ACCOUNT, "GRANT", slot), "a", "select", kind="Grant")
-    assert cluster.run("whoowns", str(slot)).exit_code == 0
+def test_grant_is_found_by_its_printed_form(cluster: CliCluster) -> None:
+    binding = grant("SELECT", object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R"))
+    cluster.add_claim(Identity(ACCOUNT, "GRANT", binding), "a", "select", kind="Grant")
+    assert cluster.run("whoowns", str(binding)).exit_code == 0
     assert cluster.run("whoowns", "db.s.t").exit_code == 1
 
 
 @pytest.mark.parametrize("text", ["", "db..t", 'db."t', "db.s.f(blob)", "db.s.f(int", "a b"])
-def test_invalid_name_is_rejected_with_expected_format(cluster: Cluster, text: str) -> None:
+def test_invalid_name_is_rejected_with_expected_format(cluster: CliCluster, text: str) -> None:
     result = cluster.run("whoowns", text)
     assert result.exit_code == 2
     assert result.stderr.startswith("error: ")
@@ -85,37 +85,37 @@ def test_invalid_name_is_rejected_with_expected_format(cluster: Cluster, text: s
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_output_includes_claim_liveness(cluster: Cluster) -> None:
-    identity = named("DATABASE", "SALES")
-    cluster.claim(identity, "a", "sales")
-    cluster.database("a", "sales", "SALES")
-    cluster.later()
+def test_output_includes_claim_liveness(cluster: CliCluster) -> None:
+    identity = make_identity("DATABASE", "SALES")
+    cluster.add_claim(identity, "a", "sales")
+    cluster.add_database("a", "sales", "SALES")
+    cluster.expire_grace()
     assert cluster.json("whoowns", "sales")[0]["liveness"] == "live"
     cluster.kube.remove(KINDS["Database"].resource.path, "sales", "a")
     assert cluster.json("whoowns", "sales")[0]["liveness"] == "free"
 
 
 @pytest.mark.parametrize(
-    ("refusal", "remedy"),
+    ("error", "remedy"),
     [
         (Forbidden(403, "Forbidden", "you may not"), "ClusterRole freehold-claims-view"),
         (NotServed(404, "", "no such path"), "Freehold isn't installed here"),
         (Unavailable(0, "", "nobody there"), "see whether kubectl reaches it"),
     ],
 )
-def test_api_errors_exit_2_with_remedy(cluster: Cluster, refusal: ApiError, remedy: str) -> None:
+def test_api_errors_exit_2_with_remedy(cluster: CliCluster, error: ApiError, remedy: str) -> None:
     def refuse(_verb: str, _plural: str, _name: str) -> None:
-        raise refusal
+        raise error
 
-    cluster.kube.before = refuse
+    cluster.kube.before_request = refuse
     result = cluster.run("whoowns", "db")
     assert result.exit_code == 2
-    assert result.stderr.startswith(f"error: {refusal}")
+    assert result.stderr.startswith(f"error: {error}")
     assert remedy in result.stderr
 
 
-def test_control_characters_in_names_are_escaped(cluster: Cluster) -> None:
-    cluster.claim(named("DATABASE", "\x1b[31m[red]x"), "a", "x")
-    shown = cluster.run("claims", "list").stdout
-    assert '"\\x1b[31m[red]x"' in shown
-    assert "\x1b" not in shown
+def test_control_characters_in_names_are_escaped(cluster: CliCluster) -> None:
+    cluster.add_claim(make_identity("DATABASE", "\x1b[31m[red]x"), "a", "x")
+    output = cluster.run("claims", "list").stdout
+    assert '"\\x1b[31m[red]x"' in output
+    assert "\x1b" not in output

@@ -43,8 +43,8 @@ def test_every_field_is_described(resource: Resource) -> None:
     schema = _schema(resource)
     # The API server describes apiVersion, kind and metadata itself.
     ours = {name: part for name, part in schema["properties"].items() if name in ("spec", "status")}
-    inside = [each for part in ours.values() for node in _nodes(part) for each in node.get("properties", {}).items()]
-    fields = [(resource.kind, schema), *ours.items(), *inside]
+    nested = [each for part in ours.values() for node in _nodes(part) for each in node.get("properties", {}).items()]
+    fields = [(resource.kind, schema), *ours.items(), *nested]
     assert [name for name, field in fields if not field.get("description", "").strip()] == []
 
 
@@ -78,19 +78,19 @@ def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
     assert fields["tags"]["description"].startswith("Not supported: ")
     assert fields["name"]["description"].endswith("Can't be changed.")
-    ordered = "the annotation freehold.dev/force-new: the object is dropped and created again."
-    assert fields["transient"]["description"].endswith(f"A change needs {ordered}")
+    force_new_note = "the annotation freehold.dev/force-new: the object is dropped and created again."
+    assert fields["transient"]["description"].endswith(f"A change needs {force_new_note}")
     sizes = _schema(KINDS["Warehouse"].resource)["properties"]["spec"]["properties"]
-    assert sizes["warehouseType"]["description"].endswith(f"Some changes need {ordered}")
+    assert sizes["warehouseType"]["description"].endswith(f"Some changes need {force_new_note}")
     assert "change" not in sizes["comment"]["description"]
 
 
 def test_short_names_are_unique_and_not_built_in() -> None:
     """kubectl would resolve the built-in type: https://kubernetes.io/docs/reference/kubectl/#resource-types."""
-    taken = {
+    built_in = {
         *("cj", "cm", "cr", "crd", "crds", "cs", "csr", "deploy", "ds", "ep", "ev", "hpa", "ing", "limits", "netpol"),
         *("no", "ns", "pc", "pdb", "po", "pv", "pvc", "quota", "rc", "rs", "sa", "sc", "sts", "svc", "cert", "certs"),
     }
     ours = [name for resource in RESOURCES for name in resource.short_names]
-    assert not taken & set(ours)
+    assert not built_in & set(ours)
     assert len(ours) == len(set(ours))

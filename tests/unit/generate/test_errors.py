@@ -14,11 +14,11 @@ def test_every_error_is_listed_under_its_class() -> None:
 
     assert list(sections) == [kind.value.capitalize() for kind in ErrorClass]
     for kind in ErrorClass:
-        told = sections[kind.value.capitalize()]
-        assert kind.action in told
+        section = sections[kind.value.capitalize()]
+        assert kind.action in section
         for row in KNOWN_ERRORS.get(kind, ()):
-            assert all(f"{number:06d}" in told for number in row.numbers)
-            assert f"| {row.description} | {row.remedy} |" in told
+            assert all(f"{number:06d}" in section for number in row.numbers)
+            assert f"| {row.description} | {row.remedy} |" in section
 
 
 def test_tables_are_well_formed() -> None:

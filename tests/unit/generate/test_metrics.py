@@ -14,8 +14,8 @@ PAGE = ROOT / "docs/reference/metrics.md"
 @pytest.fixture(scope="module")
 def rows() -> dict[str, list[str]]:
     """Map each metric name to the other cells of its table row."""
-    found = (re.split(r" *\| *", line)[1:-1] for line in PAGE.read_text().splitlines() if line.startswith("| `"))
-    return {name.strip("`"): rest for name, *rest in found}
+    cells = (re.split(r" *\| *", line)[1:-1] for line in PAGE.read_text().splitlines() if line.startswith("| `"))
+    return {name.strip("`"): rest for name, *rest in cells}
 
 
 def test_rows_list_type_labels_and_processes(rows: dict[str, list[str]]) -> None:
@@ -32,6 +32,6 @@ def test_table_is_well_formed(rows: dict[str, list[str]]) -> None:
 
 def test_guides_mention_only_existing_metrics(rows: dict[str, list[str]]) -> None:
     guides = " ".join(path.read_text() for path in ROOT.glob("docs/**/*.md"))
-    told = set(re.findall(r"`(freehold_\w+)`", guides))
-    assert told
-    assert told <= rows.keys()
+    mentioned = set(re.findall(r"`(freehold_\w+)`", guides))
+    assert mentioned
+    assert mentioned <= rows.keys()

@@ -97,11 +97,11 @@ def test_processes_cannot_create_or_delete_user_resources(document: Mapping[str,
 
 
 def test_controllers_can_read_only_freehold_crds(document: Mapping[str, Any]) -> None:
-    ours = [f"{plural}.{SNOWFLAKE_GROUP}" for plural in ("alphas", "betas", "providerconfigs")]
+    crd_names = [f"{plural}.{SNOWFLAKE_GROUP}" for plural in ("alphas", "betas", "providerconfigs")]
     for process in ("account", "schema"):
         (rule,) = [rule for rule in document[process] if "customresourcedefinitions" in rule["resources"]]
         assert rule["verbs"] == ["get", "list", "watch"]
-        assert rule["resourceNames"] == sorted([*ours, f"claims.{FREEHOLD_GROUP}"])
+        assert rule["resourceNames"] == sorted([*crd_names, f"claims.{FREEHOLD_GROUP}"])
 
 
 def test_no_rule_has_a_wildcard() -> None:
@@ -123,20 +123,20 @@ class GammaSpec(Model):
     """A kind that manages child objects of another operator."""
 
 
-def _made(kind: str, *, namespaced: bool, makes: tuple[ResourceType, ...] = ()) -> CustomKind:
+def _postgres_kind(kind: str, *, namespaced: bool, makes: tuple[ResourceType, ...] = ()) -> CustomKind:
     path = ResourceType(POSTGRES_GROUP, VERSION, f"{kind.lower()}s", kind, namespaced=namespaced)
     return CustomKind(Resource(path, GammaSpec, None), Domain.POSTGRES, child_types=makes)
 
 
 @pytest.fixture
-def two_worlds() -> Mapping[str, Any]:
+def mixed_document() -> Mapping[str, Any]:
     """Return the permissions for a mix of Snowflake and PostgreSQL kinds."""
     widgets = (ResourceType("others.example", "v1", each, "Widget") for each in ("widgets", "gadgets"))
     declared: list[DeclaredKind] = [
         ALPHA,
         BETA,
-        _made("Gamma", namespaced=True, makes=(*widgets,)),
-        _made("Delta", namespaced=False),
+        _postgres_kind("Gamma", namespaced=True, makes=(*widgets,)),
+        _postgres_kind("Delta", namespaced=False),
     ]
     loaded: Mapping[str, Any] = yaml.safe_load(render_permissions(declared, PROVIDER_CONFIG))
     return loaded
@@ -162,16 +162,16 @@ def two_worlds() -> Mapping[str, Any]:
     ],
 )
 def test_snowflake_and_postgres_permissions_are_separate(
-    two_worlds: Mapping[str, Any], role: str, resource: str, expected: set[str]
+    mixed_document: Mapping[str, Any], role: str, resource: str, expected: set[str]
 ) -> None:
-    assert verbs(two_worlds[role], resource) == expected
+    assert verbs(mixed_document[role], resource) == expected
 
 
-def test_admission_rules_cover_cluster_scoped_kinds(two_worlds: Mapping[str, Any]) -> None:
-    asked = {
-        each["scope"]: each["resources"] for each in two_worlds["admission"] if POSTGRES_GROUP in each["apiGroups"]
+def test_admission_rules_cover_cluster_scoped_kinds(mixed_document: Mapping[str, Any]) -> None:
+    resources_by_scope = {
+        each["scope"]: each["resources"] for each in mixed_document["admission"] if POSTGRES_GROUP in each["apiGroups"]
     }
-    assert asked == {"Cluster": ["deltas"], "Namespaced": ["gammas"]}
+    assert resources_by_scope == {"Cluster": ["deltas"], "Namespaced": ["gammas"]}
 
 
 def test_output_is_independent_of_kind_order() -> None:

@@ -16,7 +16,7 @@ def test_subfields_of_unsupported_field_are_omitted() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "field", "told"),
+    ("kind", "field", "expected"),
     [
         ("Warehouse", "comment", "UNSET"),
         ("Warehouse", "autoSuspend", "SET to 600"),
@@ -29,12 +29,12 @@ def test_subfields_of_unsupported_field_are_omitted() -> None:
         ("FunctionSQL", "body", "CREATE OR ALTER"),
     ],
 )
-def test_when_removed_column(kind: str, field: str, told: str) -> None:
-    assert _cells(kind, field)["When removed"] == told
+def test_when_removed_column(kind: str, field: str, expected: str) -> None:
+    assert _cells(kind, field)["When removed"] == expected
 
 
 @pytest.mark.parametrize(
-    ("kind", "field", "column", "told"),
+    ("kind", "field", "column", "expected"),
     [
         ("Warehouse", "name", "Type", "string, 1…255 characters"),
         ("Warehouse", "name", "When changed", "immutable"),
@@ -46,8 +46,8 @@ def test_when_removed_column(kind: str, field: str, told: str) -> None:
         ("MaskingPolicyApplication", "objectType", "Default", "`TABLE`"),
     ],
 )
-def test_field_metadata_columns(kind: str, field: str, column: str, told: str) -> None:
-    assert _cells(kind, field)[column] == told
+def test_field_metadata_columns(kind: str, field: str, column: str, expected: str) -> None:
+    assert _cells(kind, field)[column] == expected
 
 
 def _cells(kind: str, field: str) -> dict[str, str]:

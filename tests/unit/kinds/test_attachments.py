@@ -39,7 +39,7 @@ SETUP = (
 
 TAG = {"tagName": "DB.S.T", "tagValue": "v"}
 
-FILLED: list[tuple[str, dict[str, Any], dict[str, Any]]] = [
+BINDINGS: list[tuple[str, dict[str, Any], dict[str, Any]]] = [
     ("TagAssociation", {**TAG, "objectType": "WAREHOUSE", "objectName": "WH"}, {"tagValue": "it's"}),
     ("TagAssociation", {**TAG, "objectType": "DATABASE", "objectName": '"my db"'}, {"tagValue": "w"}),
     ("TagAssociation", {**TAG, "objectType": "SCHEMA", "objectName": "DB.S"}, {"tagValue": "w"}),
@@ -111,7 +111,7 @@ class Account:
         assert query.result is not None, query.error
         return [{name.lower(): cell for name, cell in row.items()} for row in query.result.records()]
 
-    def look(self, kind: Kind, target: Target, details: frozenset[str] = frozenset()) -> Observation | None:
+    def observe(self, kind: Kind, target: Target, details: frozenset[str] = frozenset()) -> Observation | None:
         row = kind.find_row(target, self.run(kind.build_show(target)))
         return (
             Observation(row, {}, {name: tuple(self.run(kind.details[name](target))) for name in details})
@@ -124,40 +124,40 @@ def target_of(kind: Kind, spec: Any) -> Target:
     computation = kind.resolve_names(spec, "default", KINDS)
     with pytest.raises(StopIteration) as done:
         next(computation)
-    (slot,) = done.value.value
-    assert isinstance(slot, Binding)
-    return kind.target_for(slot)
+    (binding,) = done.value.value
+    assert isinstance(binding, Binding)
+    return kind.target_for(binding)
 
 
-@pytest.mark.parametrize(("name", "fields", "changes"), FILLED, ids=str)
+@pytest.mark.parametrize(("name", "fields", "changes"), BINDINGS, ids=str)
 def test_binding_is_bound_observed_rebound_and_unbound(
     name: str, fields: dict[str, Any], changes: dict[str, Any]
 ) -> None:
     account, kind = Account(), KINDS[name]
     spec, changed = kind.spec.model_validate(fields), kind.spec.model_validate({**fields, **changes})
     target = target_of(kind, spec)
-    assert account.look(kind, target) is None
+    assert account.observe(kind, target) is None
     account.run(planning.build_create(kind, target, spec))
-    first = account.look(kind, target, planning.required_detail_queries(kind, spec, ()))
+    first = account.observe(kind, target, planning.required_detail_queries(kind, spec, ()))
     assert first is not None
     assert not planning.diff_fields(kind, spec, first, ())
     assert fingerprint.observed_value_hash(kind, first) == fingerprint.desired_value_hash(kind, spec)
-    found = planning.diff_fields(kind, changed, first, ())
-    for step in altering.build_alter(kind, target, changed, first, found):
+    diffs = planning.diff_fields(kind, changed, first, ())
+    for step in altering.build_alter(kind, target, changed, first, diffs):
         account.run(step.statement)
-    second = account.look(kind, target, planning.required_detail_queries(kind, changed, ()))
+    second = account.observe(kind, target, planning.required_detail_queries(kind, changed, ()))
     assert second is not None
     assert not planning.diff_fields(kind, changed, second, ())
     assert fingerprint.observed_value_hash(kind, second) == fingerprint.desired_value_hash(kind, changed)
     account.run(planning.build_drop(kind, target))
-    assert account.look(kind, target) is None
+    assert account.observe(kind, target) is None
 
 
 def test_inherited_tag_is_not_a_binding() -> None:
     account, kind = Account(), KINDS["TagAssociation"]
     account.run("ALTER SCHEMA DB.S SET TAG DB.S.T = 'v'")
     spec = kind.spec.model_validate({**TAG, "objectType": "TABLE", "objectName": "DB.S.TBL"})
-    assert account.look(kind, target_of(kind, spec)) is None
+    assert account.observe(kind, target_of(kind, spec)) is None
 
 
 def test_create_does_not_replace_existing_masking_policy() -> None:

@@ -51,17 +51,17 @@ TYPES = load()
 
 CASES = Path(__file__).parent / "cases"
 
-LEAST = 13
+MIN_CASES = 13
 """Minimum number of cases per kind."""
 
-BORN = datetime(2026, 1, 1, tzinfo=UTC)
+CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 """Creation time of every object in a case."""
 
-CLAIMS = ("without evidence", "ours", "of an earlier one", "of unknown outcome")
+CLAIM_STATES = ("without evidence", "ours", "of an earlier one", "of unknown outcome")
 
 
 @cache
-def _recorded(kind: str) -> Any:
+def _load_cases(kind: str) -> Any:
     return yaml.load((CASES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
 
 
@@ -69,47 +69,47 @@ def _cases() -> list[Any]:
     return [
         pytest.param(kind, case, id=f"{kind.name}: {case['case']}")
         for kind in KINDS.values()
-        for case in _recorded(kind.name)
+        for case in _load_cases(kind.name)
     ]
 
 
-def _spec(kind: Kind, case: dict[str, Any]) -> Any:
+def case_spec(kind: Kind, case: dict[str, Any]) -> Any:
     """Return the spec of a golden case, with its Secret values resolved."""
     spec = kind.spec.model_validate(case["spec"])
     secrets: dict[str, dict[str, str]] = case.get("secrets", {})
-    held = {
+    inputs = {
         each: build_secret_input(each, secrets[each.name][each.key], "uid") for each in find_secret_references(spec)
     }
-    return with_secret_values(spec, held)
+    return with_secret_values(spec, inputs)
 
 
-def _targets(kind: Kind, spec: Any) -> list[Target]:
+def case_targets(kind: Kind, spec: Any) -> list[Target]:
     computation = kind.resolve_names(spec, "default", KINDS)
     try:
-        asked = next(computation)
+        reference = next(computation)
     except StopIteration as done:
         return [kind.target_for(name) for name in done.value]
-    raise AssertionError(f"cases name their parents directly, this one asks for {asked}")
+    raise AssertionError(f"cases name their parents directly, this one asks for {reference}")
 
 
 def _check_statements(expected: str | list[str], statements: list[Sql]) -> None:
-    assert [each.text for each in statements] == ([expected] if isinstance(expected, str) else expected)
-    for each in statements:
-        parse(each.text, TYPES)
+    assert [statement.text for statement in statements] == ([expected] if isinstance(expected, str) else expected)
+    for statement in statements:
+        parse(statement.text, TYPES)
 
 
 @pytest.mark.parametrize(("kind", "case"), _cases())
 def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
-    spec = _spec(kind, case)
-    targets = _targets(kind, spec)
+    spec = case_spec(kind, case)
+    targets = case_targets(kind, spec)
     target = targets[0]
     if "claim" in case:
         _check_decision(kind, target, spec, case)
         return
     if "objects" in case:
-        on_all = [found for each in targets if each.binding and (found := bulk.parse_bulk_grant(each.binding))]
-        _check_statements(case["asks"], [on_all[0].query])
-        targets = [kind.target_for(slot) for each in on_all for slot in each.expand(case["objects"])]
+        bulk_grants = [diffs for each in targets if each.binding and (diffs := bulk.parse_bulk_grant(each.binding))]
+        _check_statements(case["asks"], [bulk_grants[0].query])
+        targets = [kind.target_for(binding) for each in bulk_grants for binding in each.expand(case["objects"])]
     if "create" in case:
         _check_statements(case["create"], [planning.build_create(kind, each, spec) for each in targets])
         if "drop" in case:
@@ -123,7 +123,7 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         assert kind.adoptable(Observation(case["adopt"])) == case["refused"]
         return
     if "content" in case:
-        _check_content(kind, target, case)
+        _check_drop_blockers(kind, target, case)
         return
     _check_update(kind, target, spec, case)
 
@@ -135,18 +135,18 @@ def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -
         parameters={key: Parameter(*each) for key, each in case.get("parameters", {}).items()} if deep else None,
         details=case.get("details", {}) if deep else None,
     )
-    found = planning.diff_fields(kind, spec, observation, case["tracked"], case.get("unsent", ()))
+    diffs = planning.diff_fields(kind, spec, observation, case["tracked"], case.get("unsent", ()))
     if "recreate" in case:
-        assert [each.field.name for each in found if each.change is Change.RECREATE] == case["recreate"]
+        assert [each.field.name for each in diffs if each.change is Change.RECREATE] == case["recreate"]
         return
-    sent = tuple(each for each in found if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE))
-    left = {f"{each.field.name}{each.path}": each.change.value for each in found if each not in sent}
-    assert left == case.get("left", {})
+    sent = tuple(each for each in diffs if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE))
+    skipped = {f"{each.field.name}{each.path}": each.change.value for each in diffs if each not in sent}
+    assert skipped == case.get("left", {})
     steps = altering.build_alter(kind, target, spec, observation, sent)
     statements = [step.statement.text for step in steps]
     assert statements == case["update"]
     if "redefine" in case:
-        redefined = create_or_alter.build_create_or_alter(kind, target, spec, observation, found)
+        redefined = create_or_alter.build_create_or_alter(kind, target, spec, observation, diffs)
         statements += [redefined.text] if redefined else []
         assert (redefined and redefined.text) == case["redefine"]
     for statement in statements:
@@ -156,50 +156,56 @@ def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -
 def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:
     if "asks" in case:
         _check_statements(case["asks"], [kind.build_show(target)])
-    last = _spec(kind, {**case, "spec": case["spec"] | case.get("last", {})})
-    row = kind.find_row(target, [{"created_on": BORN, **each} for each in case["rows"]])
-    view = Observation(row) if row else Absence.PROVED
-    subject = ReconcileInput(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
-    subject = with_spec_changes(subject, fingerprint.field_hashes(kind, last), fingerprint.field_hashes(kind, spec))
+    last = case_spec(kind, {**case, "spec": case["spec"] | case.get("last", {})})
+    row = kind.find_row(target, [{"created_on": CREATED_ON, **each} for each in case["rows"]])
+    observed = Observation(row) if row else Absence.PROVED
+    reconcile_input = ReconcileInput(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
+    reconcile_input = with_spec_changes(
+        reconcile_input, fingerprint.field_hashes(kind, last), fingerprint.field_hashes(kind, spec)
+    )
     decision: object
     if case.get("deleted"):
-        decision = decide_deletion(subject, view)
+        decision = decide_deletion(reconcile_input, observed)
         sent = [planning.build_drop(kind, target, row)] if isinstance(decision, Drop) else []
     else:
-        subject, upkeep = simulate(subject, view)
-        decision, sent = upkeep, list(plan_statements(subject, upkeep, view))
+        reconcile_input, next_step = simulate(reconcile_input, observed)
+        decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))
     assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("stops")
     _check_statements(case["sends"], sent)
 
 
 def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
-    holds = [put] if (put := fingerprint.desired_value_hash(kind, last)) else None
-    earlier = BORN - timedelta(seconds=1)
-    evidence = OwnershipProof(
-        how="created", created_on=NO_TIMESTAMP if holds else BORN, role="FREEHOLD", time=BORN, holds=holds
+    value_hashes = [value_hash] if (value_hash := fingerprint.desired_value_hash(kind, last)) else None
+    earlier = CREATED_ON - timedelta(seconds=1)
+    proof = OwnershipProof(
+        how="created",
+        created_on=NO_TIMESTAMP if value_hashes else CREATED_ON,
+        role="FREEHOLD",
+        time=CREATED_ON,
+        holds=value_hashes,
     )
-    known: tuple[dict[str, object], ...] = (
+    updates: tuple[dict[str, object], ...] = (
         {},
-        {"evidence": evidence},
-        {"evidence": evidence.model_copy(update={"created_on": earlier})},
-        {"mark": CreateAttempt(attempt=1, since=earlier, outcome="sent", holds=holds)},
+        {"evidence": proof},
+        {"evidence": proof.model_copy(update={"created_on": earlier})},
+        {"mark": CreateAttempt(attempt=1, since=earlier, outcome="sent", holds=value_hashes)},
     )
     identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
     holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")
-    return new_claim(identity, "O.A", holder).spec.model_copy(update=known[CLAIMS.index(state)])
+    return new_claim(identity, "O.A", holder).spec.model_copy(update=updates[CLAIM_STATES.index(state)])
 
 
-def _check_content(kind: Kind, target: Target, case: dict[str, Any]) -> None:
+def _check_drop_blockers(kind: Kind, target: Target, case: dict[str, Any]) -> None:
     """Check the queries that run before DROP and the blockers derived from their rows."""
     assert [each.query(target).text for each in kind.content] == list(case["content"])
-    found = zip(kind.content, case["content"].values(), strict=True)
-    assert [each.name(row) for each, rows in found for row in rows if each.is_blocking(row)] == case["keeps"]
+    results = zip(kind.content, case["content"].values(), strict=True)
+    assert [each.name(row) for each, rows in results for row in rows if each.is_blocking(row)] == case["keeps"]
     for query in case["content"]:
         parse(query, TYPES)
 
 
 def test_every_kind_has_enough_cases() -> None:
-    assert not [kind for kind in KINDS if len(_recorded(kind)) < LEAST]
+    assert not [kind for kind in KINDS if len(_load_cases(kind)) < MIN_CASES]
 
 
 def test_every_case_file_belongs_to_a_kind() -> None:
@@ -209,8 +215,8 @@ def test_every_case_file_belongs_to_a_kind() -> None:
 @pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if kind.content], ids=lambda kind: kind.name)
 def test_drop_blocker_queries_parse(kind: Kind) -> None:
     target = kind.target(("A", "B", "C")[: kind.level.value])
-    for content in kind.content:
-        parse(content.query(target).text, TYPES)
+    for blocker in kind.content:
+        parse(blocker.query(target).text, TYPES)
 
 
 @pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.slots], ids=lambda kind: kind.name)

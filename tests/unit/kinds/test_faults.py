@@ -47,7 +47,7 @@ def _collated(collation: str) -> dict[str, Any]:
     return {"columns": [{"name": "A", "type": "VARCHAR", "collate": collation}]}
 
 
-FAULTS = [
+ERROR_CASES = [
     ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
     ("Task", {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"}, "spec.targetCompletionInterval: 'USING CRON"),
     ("Tag", {"noAllowedValues": True, "onConflict": "x"}, "spec.onConflict: 'x' is a value"),
@@ -147,16 +147,16 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS, ids=str)
-def test_validation_error_names_field_and_value(kind: str, fields: dict[str, Any], fault: str | None) -> None:
-    declared = KINDS[kind]
-    found = validate_spec(declared, declared.spec.model_validate(BASES[kind] | fields))
-    assert [each.startswith(fault or "") for each in found] == ([True] if fault else []), found
+@pytest.mark.parametrize(("kind", "fields", "error"), ERROR_CASES, ids=str)
+def test_validation_error_names_field_and_value(kind: str, fields: dict[str, Any], error: str | None) -> None:
+    definition = KINDS[kind]
+    messages = validate_spec(definition, definition.spec.model_validate(BASES[kind] | fields))
+    assert [each.startswith(error or "") for each in messages] == ([True] if error else []), messages
 
 
 SNOWPARK = {"warehouseType": "SNOWPARK-OPTIMIZED"}
 
-ADVICE = [
+WARNING_CASES = [
     ("Warehouse", SNOWPARK, None),
     ("Warehouse", SNOWPARK | {"warehouseSize": "Small", "resourceConstraint": "MEMORY_1X"}, None),
     ("Warehouse", SNOWPARK | {"warehouseSize": "X-Small"}, "resourceConstraint MEMORY_16X needs warehouseSize MEDIUM"),
@@ -195,10 +195,10 @@ ADVICE = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "fields", "advice"), ADVICE, ids=str)
-def test_likely_mistake_produces_warning(kind: str, fields: dict[str, Any], advice: str | None) -> None:
-    declared = KINDS[kind]
-    spec = declared.spec.model_validate(BASES[kind] | fields)
-    assert validate_spec(declared, spec) == ()
-    found = planning.spec_warnings(declared, spec)
-    assert [each.startswith(advice or "") for each in found] == ([True] if advice else []), found
+@pytest.mark.parametrize(("kind", "fields", "warning"), WARNING_CASES, ids=str)
+def test_likely_mistake_produces_warning(kind: str, fields: dict[str, Any], warning: str | None) -> None:
+    definition = KINDS[kind]
+    spec = definition.spec.model_validate(BASES[kind] | fields)
+    assert validate_spec(definition, spec) == ()
+    messages = planning.spec_warnings(definition, spec)
+    assert [each.startswith(warning or "") for each in messages] == ([True] if warning else []), messages

@@ -15,16 +15,16 @@ from freehold.kinds.registry import KINDS
 from freehold.kinds.schema.fileformat import FILE_FORMAT
 from freehold.observation import Observation
 from freehold.validation import validate_spec
-from tests.model.account import OURS, InProcess
+from tests.model.account import OUR_ROLE, InProcessAccount
 
 
-def found(**options: Any) -> tuple[str, ...]:
+def option_errors(**options: Any) -> tuple[str, ...]:
     spec = {"databaseName": "D", "schemaName": "S", "name": "F", "type": "CSV", **options}
     return validate_spec(FILE_FORMAT, FILE_FORMAT.spec.model_validate(spec))
 
 
 @pytest.mark.parametrize(
-    ("text", "spelled"),
+    ("text", "decoded"),
     [
         (r"\n", "\n"),
         (r"\r\n", "\r\n"),
@@ -40,12 +40,12 @@ def found(**options: Any) -> tuple[str, ...]:
         ("|", "|"),
     ],
 )
-def test_escape_sequences_are_decoded(text: str, spelled: str) -> None:
-    assert decode_escapes(text) == spelled
+def test_escape_sequences_are_decoded(text: str, decoded: str) -> None:
+    assert decode_escapes(text) == decoded
 
 
 @pytest.mark.parametrize(
-    ("options", "fault"),
+    ("options", "error"),
     [
         ({"escape": "ab"}, "spec.escape: one character is needed"),
         ({"fieldOptionallyEnclosedBy": "|"}, "spec.fieldOptionallyEnclosedBy: a single or a double quote"),
@@ -56,14 +56,14 @@ def test_escape_sequences_are_decoded(text: str, spelled: str) -> None:
         ({"fieldDelimiter": "||", "recordDelimiter": "|"}, "fieldDelimiter '||' and recordDelimiter '|'"),
     ],
 )
-def test_invalid_option_is_rejected(options: dict[str, str], fault: str) -> None:
-    (told,) = found(**options)
-    assert told.startswith(fault)
+def test_invalid_option_is_rejected(options: dict[str, str], error: str) -> None:
+    (message,) = option_errors(**options)
+    assert message.startswith(error)
 
 
 @pytest.mark.parametrize("options", [{"fieldDelimiter": "none"}, {"escape": r"\134"}, {"fieldDelimiter": "ab"}])
 def test_keywords_escapes_and_multi_character_delimiters_are_valid(options: dict[str, str]) -> None:
-    assert found(**options) == ()
+    assert option_errors(**options) == ()
 
 
 # --- Round trips ---
@@ -90,24 +90,24 @@ NAME = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
 
 
 @pytest.fixture(scope="module")
-def account() -> InProcess:
-    account = InProcess()
-    account.sql("CREATE DATABASE D", OURS)
+def account() -> InProcessAccount:
+    account = InProcessAccount()
+    account.sql("CREATE DATABASE D", OUR_ROLE)
     return account
 
 
-def left(account: InProcess, kind: Kind, spec: dict[str, Any]) -> list[str]:
+def differing_fields(account: InProcessAccount, kind: Kind, spec: dict[str, Any]) -> list[str]:
     """Create and observe an object, and return the fields that still differ from the spec."""
-    wanted = kind.spec.model_validate(NAME | spec)
-    assume(validate_spec(kind, wanted) == ())
+    desired = kind.spec.model_validate(NAME | spec)
+    assume(validate_spec(kind, desired) == ())
     target = kind.target(("D", "PUBLIC", "X"))
-    account.sql(planning.build_create(kind, target, wanted).text, OURS)
-    (row,) = account.sql(f"SHOW {kind.object_type}S LIKE 'X' IN SCHEMA D.PUBLIC", OURS)
-    described = tuple(account.sql(f"DESCRIBE {kind.object_type} {target.name}", OURS))
-    account.sql(planning.build_drop(kind, target, None).text, OURS)
+    account.sql(planning.build_create(kind, target, desired).text, OUR_ROLE)
+    (row,) = account.sql(f"SHOW {kind.object_type}S LIKE 'X' IN SCHEMA D.PUBLIC", OUR_ROLE)
+    described = tuple(account.sql(f"DESCRIBE {kind.object_type} {target.name}", OUR_ROLE))
+    account.sql(planning.build_drop(kind, target, None).text, OUR_ROLE)
     observation = Observation(row, details={"describe": described})
-    tracked = [each.name for each in kind.fields if each.value(wanted) is not None]
-    return [each.field.name for each in planning.diff_fields(kind, wanted, observation, tracked, ())]
+    tracked = [each.name for each in kind.fields if each.value(desired) is not None]
+    return [each.field.name for each in planning.diff_fields(kind, desired, observation, tracked, ())]
 
 
 @given(csv)
@@ -115,18 +115,22 @@ def left(account: InProcess, kind: Kind, spec: dict[str, Any]) -> list[str]:
 @example({"fileExtension": "0x41"})
 @example({"nullIf": ['"', "\\", r"\n", "\n", "a, b"]})
 @example({"recordDelimiter": '"', "fieldDelimiter": "\\", "escape": "\x01", "dateFormat": r"\q"})
-def test_options_round_trip_with_any_characters(account: InProcess, options: dict[str, Any]) -> None:
-    assert left(account, FILE_FORMAT, {"type": "CSV", **options}) == []
-    assert left(account, KINDS["InternalStage"], {"fileFormat": {"options": {"type": "CSV", **options}}}) == []
+def test_options_round_trip_with_any_characters(account: InProcessAccount, options: dict[str, Any]) -> None:
+    assert differing_fields(account, FILE_FORMAT, {"type": "CSV", **options}) == []
+    assert (
+        differing_fields(account, KINDS["InternalStage"], {"fileFormat": {"options": {"type": "CSV", **options}}}) == []
+    )
 
 
 @given(hostile.filter(bool))
 @example('a"b')
 @example("a\\")
-def test_stage_references_file_format_with_any_name(account: InProcess, name: str) -> None:
+def test_stage_references_file_format_with_any_name(account: InProcessAccount, name: str) -> None:
     quoted = '"{}"'.format(name.replace('"', '""'))
-    account.sql(f"CREATE FILE FORMAT D.PUBLIC.{quoted}", OURS)
+    account.sql(f"CREATE FILE FORMAT D.PUBLIC.{quoted}", OUR_ROLE)
     assert (
-        left(account, KINDS["ExternalStage"], {"url": "s3://b/", "fileFormat": {"formatName": f"D.PUBLIC.{quoted}"}})
+        differing_fields(
+            account, KINDS["ExternalStage"], {"url": "s3://b/", "fileFormat": {"formatName": f"D.PUBLIC.{quoted}"}}
+        )
         == []
     )

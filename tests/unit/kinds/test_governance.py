@@ -21,7 +21,7 @@ BASES: dict[str, dict[str, Any]] = {
     "MaskingPolicyApplication": {"tableName": "D.S.T", "columnName": "C", "policyName": "D.S.P"},
 }
 
-FAULTS = [
+ERROR_CASES = [
     ("Tag", {"allowedValues": ["a", "a"]}, "spec.allowedValues: 'a' is listed twice"),
     ("Tag", {"onConflict": "ALLOWED_VALUES_SEQUENCE"}, "spec.onConflict: ALLOWED_VALUES_SEQUENCE needs values"),
     ("Tag", {"onConflict": "c", "allowedValues": ["a"]}, "spec.onConflict: 'c' isn't among allowedValues"),
@@ -50,11 +50,11 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS, ids=str)
-def test_validation_error_names_field(kind: str, fields: dict[str, Any], fault: str | None) -> None:
-    declared = KINDS[kind]
-    found = validate_spec(declared, declared.spec.model_validate({**BASES[kind], **fields}))
-    assert [each.startswith(fault or "") for each in found] == ([True] if fault else [])
+@pytest.mark.parametrize(("kind", "fields", "error"), ERROR_CASES, ids=str)
+def test_validation_error_names_field(kind: str, fields: dict[str, Any], error: str | None) -> None:
+    definition = KINDS[kind]
+    messages = validate_spec(definition, definition.spec.model_validate({**BASES[kind], **fields}))
+    assert [each.startswith(error or "") for each in messages] == ([True] if error else [])
 
 
 @pytest.mark.parametrize(("allowed", "warned"), [([], True), (["192.0.2.1"], False)])

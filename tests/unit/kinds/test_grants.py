@@ -18,13 +18,25 @@ from freehold.privileges import expand_all_privileges
 ROLE = slots.object_part("ROLE", "R")
 TABLE = slots.object_part("TABLE", "DB", "S", "T")
 IN_SCHEMA = slots.object_part("SCHEMA", "DB", "S")
-AT = datetime(2026, 1, 1, tzinfo=UTC)
-ROW = {"created_on": AT, "privilege": "SELECT", "granted_on": "TABLE", "granted_to": "ROLE", "grantee_name": "R"}
-FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "grant_to": "ROLE", "grantee_name": "R"}
+CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
+ROW = {
+    "created_on": CREATED_ON,
+    "privilege": "SELECT",
+    "granted_on": "TABLE",
+    "granted_to": "ROLE",
+    "grantee_name": "R",
+}
+FUTURE_ROW = {
+    "created_on": CREATED_ON,
+    "privilege": "SELECT",
+    "grant_on": "TABLE",
+    "grant_to": "ROLE",
+    "grantee_name": "R",
+}
 
 
 @pytest.mark.parametrize(
-    ("slot", "row", "same"),
+    ("binding", "row", "matches"),
     [
         (slots.grant("SELECT", TABLE, ROLE), ROW, True),
         (slots.grant("INSERT", TABLE, ROLE), ROW, False),
@@ -64,13 +76,13 @@ FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "gra
         ),
     ],
 )
-def test_row_matches_grant_only_if_all_parts_match(slot: Binding, row: dict[str, Any], same: bool) -> None:
-    found = KIND.find_row(KIND.target_for(slot), [row])
-    assert (found is not None) is same
+def test_row_matches_grant_only_if_all_parts_match(binding: Binding, row: dict[str, Any], matches: bool) -> None:
+    warnings = KIND.find_row(KIND.target_for(binding), [row])
+    assert (warnings is not None) is matches
 
 
 @pytest.mark.parametrize(
-    ("holder", "shown", "same"),
+    ("grantee", "grantee_name", "matches"),
     [
         (slots.object_part("USER", "BOB"), "BOB", True),
         (slots.object_part("USER", "BOB"), "USER$BOB", True),
@@ -82,11 +94,11 @@ def test_row_matches_grant_only_if_all_parts_match(slot: Binding, row: dict[str,
         (slots.object_part("SHARE", "S"), "ACCOUNT.OTHER", False),
     ],
 )
-def test_grantee_matches_in_every_printed_form(holder: slots.BindingPart, shown: str, same: bool) -> None:
+def test_grantee_matches_in_every_printed_form(grantee: slots.BindingPart, grantee_name: str, matches: bool) -> None:
     kind = KINDS["AccountRoleAssignment"]
-    row = {"created_on": AT, "granted_to": holder[0], "grantee_name": shown}
-    slot = slots.assignment(ROLE, holder)
-    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
+    row = {"created_on": CREATED_ON, "granted_to": grantee[0], "grantee_name": grantee_name}
+    binding = slots.assignment(ROLE, grantee)
+    assert (kind.find_row(kind.target_for(binding), [row]) is not None) is matches
 
 
 def test_earliest_grant_is_used_when_there_are_several_grantors() -> None:
@@ -97,7 +109,7 @@ def test_earliest_grant_is_used_when_there_are_several_grantors() -> None:
     assert KIND.find_row(target, [later, first]) == {**ROW, "granted_by": "LEAD, OWNER"}
 
 
-def named(kind: str, spec: dict[str, Any]) -> list[str]:
+def binding_names(kind: str, spec: dict[str, Any]) -> list[str]:
     """Return the bindings of a spec that has no references."""
     computation = KINDS[kind].resolve_names(KINDS[kind].spec.model_validate(spec), "n", KINDS)
     try:
@@ -116,7 +128,7 @@ def on_function(name: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("spelt", "arguments"),
+    ("name", "arguments"),
     [
         ("d.s.f()", "()"),
         ("D.S.F( )", "()"),
@@ -125,9 +137,9 @@ def on_function(name: str) -> dict[str, Any]:
         ("D.S.F(vector(float,3), double  precision)", "(VECTOR(FLOAT, 3), FLOAT)"),
     ],
 )
-def test_function_argument_types_are_normalized(spelt: str, arguments: str) -> None:
-    slot = f'USAGE ON FUNCTION "D"."S"."F"{arguments} TO ROLE "R"'
-    assert named("GrantPrivilegesToAccountRole", on_function(spelt)) == [slot]
+def test_function_argument_types_are_normalized(name: str, arguments: str) -> None:
+    binding = f'USAGE ON FUNCTION "D"."S"."F"{arguments} TO ROLE "R"'
+    assert binding_names("GrantPrivilegesToAccountRole", on_function(name)) == [binding]
 
 
 def to_role(**securable: Any) -> dict[str, Any]:
@@ -158,11 +170,11 @@ def to_role(**securable: Any) -> dict[str, Any]:
 )
 def test_incomplete_or_session_dependent_name_is_rejected(kind: str, spec: dict[str, Any]) -> None:
     with pytest.raises(InvalidName):
-        named(kind, spec)
+        binding_names(kind, spec)
 
 
 @pytest.mark.parametrize(
-    ("privilege", "refused"),
+    ("privilege", "rejected"),
     [
         ("SELECT", False),
         ("TELEPORT", False),
@@ -176,17 +188,17 @@ def test_incomplete_or_session_dependent_name_is_rejected(kind: str, spec: dict[
         ("SELECT ON TABLE", True),
     ],
 )
-def test_only_single_revocable_privileges_are_accepted(privilege: str, refused: bool) -> None:
+def test_only_single_revocable_privileges_are_accepted(privilege: str, rejected: bool) -> None:
     on_table = {"objectType": "TABLE", "objectName": "D.S.T"}
     spec = KIND.spec.model_validate({"accountRole": "R", "privileges": [privilege], "onSchemaObject": on_table})
-    assert bool(validation.validate_spec(KIND, spec)) is refused
+    assert bool(validation.validate_spec(KIND, spec)) is rejected
 
 
 ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
 
 
 @pytest.mark.parametrize(
-    ("spec", "says"),
+    ("spec", "expected"),
     [
         (
             {"onAccount": True, "privileges": ["CREATE LISTING", "CREATE DATA EXCHANGE LISTING"]},
@@ -215,21 +227,21 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
         ),
     ],
 )
-def test_invalid_privilege_is_rejected_with_field_path(spec: dict[str, Any], says: str) -> None:
-    (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate({"accountRole": "R", **spec}))
-    assert says in fault
+def test_invalid_privilege_is_rejected_with_field_path(spec: dict[str, Any], expected: str) -> None:
+    (error,) = validation.validate_spec(KIND, KIND.spec.model_validate({"accountRole": "R", **spec}))
+    assert expected in error
 
 
 def test_imported_privileges_are_rejected_for_database_role() -> None:
     kind = KINDS["GrantPrivilegesToDatabaseRole"]
     spec = {"databaseRole": "D.R", "onDatabase": "D", "privileges": ["IMPORTED PRIVILEGES"]}
-    (fault,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
-    assert "spec.privileges[0]" in fault
-    assert "account role" in fault
+    (error,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
+    assert "spec.privileges[0]" in error
+    assert "account role" in error
 
 
 @pytest.mark.parametrize(
-    ("plural", "shown", "same"),
+    ("plural", "grantee_name", "matches"),
     [
         ("AGENTS", "CORTEX_AGENT", True),
         ("MCP SERVERS", "CORTEX_AGENT_SERVER", True),
@@ -239,14 +251,20 @@ def test_imported_privileges_are_rejected_for_database_role() -> None:
         ("SNAPSHOT POLICIES", "SNAPSHOT_POLICY", True),
     ],
 )
-def test_future_grants_match_by_type_name_in_show_grants(plural: str, shown: str, same: bool) -> None:
-    slot = slots.grant("USAGE", slots.future_in(plural, IN_SCHEMA), ROLE)
-    row = {"created_on": AT, "privilege": "USAGE", "grant_on": shown, "grant_to": "ROLE", "grantee_name": "R"}
-    assert (KIND.find_row(KIND.target_for(slot), [row]) is not None) is same
+def test_future_grants_match_by_type_name_in_show_grants(plural: str, grantee_name: str, matches: bool) -> None:
+    binding = slots.grant("USAGE", slots.future_in(plural, IN_SCHEMA), ROLE)
+    row = {
+        "created_on": CREATED_ON,
+        "privilege": "USAGE",
+        "grant_on": grantee_name,
+        "grant_to": "ROLE",
+        "grantee_name": "R",
+    }
+    assert (KIND.find_row(KIND.target_for(binding), [row]) is not None) is matches
 
 
 def test_data_metric_function_name_includes_table_argument() -> None:
-    (name,) = named(
+    (name,) = binding_names(
         "GrantPrivilegesToAccountRole",
         to_role(
             onSchemaObject={"objectType": "DATA METRIC FUNCTION", "objectName": "D.S.F(table(int, text), DATE)"},
@@ -257,7 +275,7 @@ def test_data_metric_function_name_includes_table_argument() -> None:
 
 SHARE = slots.object_part("SHARE", "S")
 SHARED_ROW = {
-    "created_on": AT,
+    "created_on": CREATED_ON,
     "privilege": "SELECT",
     "granted_on": "TABLE",
     "name": "DB.S.T",
@@ -267,7 +285,7 @@ SHARED_ROW = {
 
 
 @pytest.mark.parametrize(
-    ("slot", "row", "same"),
+    ("binding", "row", "matches"),
     [
         (slots.grant("SELECT", TABLE, SHARE), SHARED_ROW, True),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "grantee_name": "S"}, True),
@@ -289,13 +307,13 @@ SHARED_ROW = {
         ),
     ],
 )
-def test_row_matches_share_grant_only_if_all_parts_match(slot: Binding, row: dict[str, Any], same: bool) -> None:
+def test_row_matches_share_grant_only_if_all_parts_match(binding: Binding, row: dict[str, Any], matches: bool) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
-    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
+    assert (kind.find_row(kind.target_for(binding), [row]) is not None) is matches
 
 
 @pytest.mark.parametrize(
-    ("spec", "says"),
+    ("spec", "expected"),
     [
         ({"onDatabase": "D", "privileges": ["REFERENCE_USAGE"]}, "no row of REFERENCE_USAGE"),
         ({"onDatabase": "D", "privileges": ["USAGE", "SELECT"]}, "privileges[1]: SELECT on a database"),
@@ -305,10 +323,10 @@ def test_row_matches_share_grant_only_if_all_parts_match(slot: Binding, row: dic
         ({"onFunction": "D.S.F()", "privileges": ["SELECT"]}, "but USAGE can"),
     ],
 )
-def test_privilege_that_cannot_be_shared_is_rejected(spec: dict[str, Any], says: str) -> None:
+def test_privilege_that_cannot_be_shared_is_rejected(spec: dict[str, Any], expected: str) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
-    (fault,) = validation.validate_spec(kind, kind.spec.model_validate({"share": "S", **spec}))
-    assert says in fault
+    (error,) = validation.validate_spec(kind, kind.spec.model_validate({"share": "S", **spec}))
+    assert expected in error
 
 
 def test_inbound_shares_are_ignored() -> None:
@@ -326,12 +344,12 @@ def test_inherited_grants_have_no_grant_option(option: bool) -> None:
         "withGrantOption": option,
         "onSchemaObject": {"inherited": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
     }
-    (fault,) = KIND.faults(KIND.spec.model_validate({"accountRole": "R", **spec}))
-    assert fault.startswith("spec.withGrantOption: an inherited grant")
+    (error,) = KIND.faults(KIND.spec.model_validate({"accountRole": "R", **spec}))
+    assert error.startswith("spec.withGrantOption: an inherited grant")
 
 
 # Source: GrantAllPrivilegesTest in mlorek/frostlake.
-ALL_OF = {
+ALL_PRIVILEGES = {
     "DATABASE": "APPLYBUDGET, CREATE DATABASE ROLE, CREATE SCHEMA, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE",
     "TABLE": "APPLYBUDGET, DELETE, DELETE ERROR TABLE, EVOLVE SCHEMA, INSERT, REBUILD, REFERENCES, SELECT, "
     "SELECT ERROR TABLE, TRUNCATE, UPDATE",
@@ -341,28 +359,28 @@ ALL_OF = {
 }
 
 
-@pytest.mark.parametrize("object_type", ALL_OF)
+@pytest.mark.parametrize("object_type", ALL_PRIVILEGES)
 def test_all_privileges_match_snowflakes_expansion_of_all(object_type: str) -> None:
-    assert ", ".join(expand_all_privileges(object_type)) == ALL_OF[object_type]
+    assert ", ".join(expand_all_privileges(object_type)) == ALL_PRIVILEGES[object_type]
 
 
 def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     on_task = {"onSchemaObject": {"objectType": "TASK", "objectName": "D.S.T"}}
     spec = {"accountRole": "R", "allPrivileges": True, **on_task}
-    assert named("GrantPrivilegesToAccountRole", spec) == [
+    assert binding_names("GrantPrivilegesToAccountRole", spec) == [
         f'{each} ON TASK "D"."S"."T" TO ROLE "R"' for each in ("APPLYBUDGET", "MONITOR", "OPERATE")
     ]
-    to_come = {"onSchemaObject": {"future": {"objectTypePlural": "TASKS", "inDatabase": "D"}}}
-    of_database = {"databaseRole": "D.R", "allPrivileges": True, **to_come}
-    assert len(named("GrantPrivilegesToDatabaseRole", of_database)) == 3
-    both = named("GrantPrivilegesToAccountRole", {"accountRole": "R", "privileges": ["MONITOR"], **on_task})
-    assert set(both) < set(named("GrantPrivilegesToAccountRole", spec))
-    (told,) = KIND.advice(KIND.spec.model_validate(spec))
-    assert "each privilege granted by itself" in told
+    future = {"onSchemaObject": {"future": {"objectTypePlural": "TASKS", "inDatabase": "D"}}}
+    of_database = {"databaseRole": "D.R", "allPrivileges": True, **future}
+    assert len(binding_names("GrantPrivilegesToDatabaseRole", of_database)) == 3
+    single = binding_names("GrantPrivilegesToAccountRole", {"accountRole": "R", "privileges": ["MONITOR"], **on_task})
+    assert set(single) < set(binding_names("GrantPrivilegesToAccountRole", spec))
+    (warning,) = KIND.advice(KIND.spec.model_validate(spec))
+    assert "each privilege granted by itself" in warning
 
 
 @pytest.mark.parametrize(
-    ("on", "says"),
+    ("on", "expected"),
     [
         ({"onAccount": True}, "ACCOUNT"),
         ({"onSchemaObject": {"objectType": "STAGE", "objectName": "D.S.X"}}, "READ and WRITE"),
@@ -370,17 +388,17 @@ def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
         ({"onSchemaObject": {"objectType": "MODEL MONITOR", "objectName": "D.S.X"}}, "isn't known"),
     ],
 )
-def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any], says: str) -> None:
+def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any], expected: str) -> None:
     spec = {"accountRole": "R", "allPrivileges": True, **on}
-    (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
-    assert fault.startswith("spec.allPrivileges: ")
-    assert says in fault
+    (error,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
+    assert error.startswith("spec.allPrivileges: ")
+    assert expected in error
     with pytest.raises(InvalidName, match="name each"):
-        named("GrantPrivilegesToAccountRole", spec)
+        binding_names("GrantPrivilegesToAccountRole", spec)
 
 
 @pytest.mark.parametrize(
-    ("kind", "spec", "says"),
+    ("kind", "spec", "expected"),
     [
         ("Share", {"name": "S", "accounts": ["ORG.A", "ORG.B", "org.a"]}, "spec.accounts: ORG.A is listed twice"),
         (
@@ -390,20 +408,20 @@ def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any
         ),
     ],
 )
-def test_duplicate_list_entry_is_rejected_by_name(kind: str, spec: dict[str, Any], says: str) -> None:
-    (fault,) = validation.validate_spec(KINDS[kind], KINDS[kind].spec.model_validate(spec))
-    assert says in fault
+def test_duplicate_list_entry_is_rejected_by_name(kind: str, spec: dict[str, Any], expected: str) -> None:
+    (error,) = validation.validate_spec(KINDS[kind], KINDS[kind].spec.model_validate(spec))
+    assert expected in error
 
 
 OWNED_ROW = {
-    "created_on": AT,
+    "created_on": CREATED_ON,
     "privilege": "OWNERSHIP",
     "granted_on": "TABLE",
     "granted_to": "ROLE",
     "grantee_name": "R",
 }
 FUTURE_OWNED = {
-    "created_on": AT,
+    "created_on": CREATED_ON,
     "privilege": "OWNERSHIP",
     "grant_on": "TABLE",
     "grant_to": "ROLE",
@@ -412,7 +430,7 @@ FUTURE_OWNED = {
 
 
 @pytest.mark.parametrize(
-    ("slot", "row", "same"),
+    ("binding", "row", "matches"),
     [
         (slots.ownership(TABLE), OWNED_ROW, True),
         (slots.ownership(TABLE), {**OWNED_ROW, "granted_to": "DATABASE_ROLE"}, True),
@@ -422,9 +440,9 @@ FUTURE_OWNED = {
         (slots.ownership(slots.future_in("TABLES", IN_SCHEMA)), {**FUTURE_OWNED, "privilege": "SELECT"}, False),
     ],
 )
-def test_ownership_binding_matches_any_owner(slot: Binding, row: dict[str, Any], same: bool) -> None:
+def test_ownership_binding_matches_any_owner(binding: Binding, row: dict[str, Any], matches: bool) -> None:
     kind = KINDS["GrantOwnership"]
-    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
+    assert (kind.find_row(kind.target_for(binding), [row]) is not None) is matches
 
 
 @pytest.mark.parametrize(
@@ -441,12 +459,12 @@ def test_ownership_binding_matches_any_owner(slot: Binding, row: dict[str, Any],
 )
 def test_ownership_with_invalid_name_or_role_of_other_database_is_rejected(spec: dict[str, Any]) -> None:
     with pytest.raises(InvalidName):
-        named("GrantOwnership", spec)
+        binding_names("GrantOwnership", spec)
 
 
 def test_ownership_binding_does_not_depend_on_new_owner() -> None:
     spec = {"objectType": "TABLE", "objectName": "D.S.T"}
-    mine, theirs = (named("GrantOwnership", {**spec, "accountRole": role}) for role in ("MINE", "THEIRS"))
+    mine, theirs = (binding_names("GrantOwnership", {**spec, "accountRole": role}) for role in ("MINE", "THEIRS"))
     assert mine == theirs == ['OWNERSHIP ON TABLE "D"."S"."T"']
 
 
@@ -454,7 +472,7 @@ def test_function_ownership_binding_includes_argument_types() -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": "FUNCTION", "objectName": 'D.S."f(x)"(NUMBER)', "accountRole": "R"}
     assert not validation.validate_spec(kind, kind.spec.model_validate(spec))
-    assert named("GrantOwnership", spec) == ['OWNERSHIP ON FUNCTION "D"."S"."f(x)"(NUMBER)']
+    assert binding_names("GrantOwnership", spec) == ['OWNERSHIP ON FUNCTION "D"."S"."f(x)"(NUMBER)']
 
 
 def test_name_with_many_quotes_is_rejected_quickly() -> None:
@@ -474,12 +492,12 @@ def test_name_with_many_quotes_is_rejected_quickly() -> None:
     ],
 )
 def test_accountadmin_only_privilege_produces_warning(spec: dict[str, Any], *, warned: bool) -> None:
-    found = KIND.advice(KIND.spec.model_validate({"accountRole": "R", **spec}))
-    assert bool(found) is warned
+    warnings = KIND.advice(KIND.spec.model_validate({"accountRole": "R", **spec}))
+    assert bool(warnings) is warned
     if warned:
-        assert "only ACCOUNTADMIN can grant EXECUTE TASK" in found[0]
-        assert "CREATE ROLE" not in found[0]
-        assert "set useRole" in found[0]
+        assert "only ACCOUNTADMIN can grant EXECUTE TASK" in warnings[0]
+        assert "CREATE ROLE" not in warnings[0]
+        assert "set useRole" in warnings[0]
 
 
 @pytest.mark.parametrize(
@@ -494,18 +512,18 @@ def test_accountadmin_only_privilege_produces_warning(spec: dict[str, Any], *, w
 def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dict[str, Any], *, warned: bool) -> None:
     future = {"objectTypePlural": "TABLES", **future}
     spec = {"accountRole": "R", "privileges": ["SELECT"], "onSchemaObject": {"future": future}}
-    for kind, given in ((KIND, spec), (KINDS["GrantOwnership"], {"accountRole": "R", "future": future})):
-        found = [each for each in kind.advice(kind.spec.model_validate(given)) if "has no effect" in each]
-        assert bool(found) is warned
-        assert not warned or "future grants of its own on tables" in found[0]
+    for kind, fields in ((KIND, spec), (KINDS["GrantOwnership"], {"accountRole": "R", "future": future})):
+        warnings = [each for each in kind.advice(kind.spec.model_validate(fields)) if "has no effect" in each]
+        assert bool(warnings) is warned
+        assert not warned or "future grants of its own on tables" in warnings[0]
 
 
 @pytest.mark.parametrize(
-    ("object_type", "told"), [("TASK", "suspended for the transfer"), ("PIPE", "pause it"), ("VIEW", "")]
+    ("object_type", "warning"), [("TASK", "suspended for the transfer"), ("PIPE", "pause it"), ("VIEW", "")]
 )
-def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, told: str) -> None:
+def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, warning: str) -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": object_type, "objectName": "D.S.X", "accountRole": "R"}
-    found = kind.advice(kind.spec.model_validate(spec))
-    assert told in " ".join(found)
-    assert len(found) == (2 if told else 1)
+    warnings = kind.advice(kind.spec.model_validate(spec))
+    assert warning in " ".join(warnings)
+    assert len(warnings) == (2 if warning else 1)

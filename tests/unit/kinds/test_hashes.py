@@ -14,7 +14,7 @@ from freehold import fingerprint
 from freehold.identity import Identity, Name
 from freehold.kinds.model import Model
 from freehold.kinds.registry import KINDS
-from tests.unit.kinds.test_cases import _spec, _targets
+from tests.unit.kinds.test_cases import case_spec, case_targets
 
 GOLDEN = yaml.safe_load(Path(__file__).with_name("hashes.yaml").read_text())
 
@@ -22,8 +22,8 @@ GOLDEN = yaml.safe_load(Path(__file__).with_name("hashes.yaml").read_text())
 @pytest.mark.parametrize("case", GOLDEN, ids=lambda case: case["kind"])
 def test_hashes_match_golden_values(case: dict[str, Any]) -> None:
     kind = KINDS[case["kind"]]
-    spec = _spec(kind, case)
-    target = _targets(kind, spec)[0]
+    spec = case_spec(kind, case)
+    target = case_targets(kind, spec)[0]
     assert case["hashes"] == {
         "identity": Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments)).hash,
         "spec": fingerprint.spec_hash(kind, kind.spec.model_validate(case["spec"])),

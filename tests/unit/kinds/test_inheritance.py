@@ -10,15 +10,15 @@ from freehold.kinds.registry import KINDS
 
 
 @pytest.mark.parametrize(
-    ("lists", "reason"),
+    ("allowlists", "reason"),
     [({}, None), ({"allowedDatabases": ["DB"]}, "DatabaseNotAllowed"), ({"allowedSchemas": ["S"]}, "SchemaNotAllowed")],
 )
 def test_account_tag_requires_access_to_all_databases_and_schemas(
-    lists: dict[str, list[str]], reason: str | None
+    allowlists: dict[str, list[str]], reason: str | None
 ) -> None:
-    provider = ProviderConfigSpec.model_validate({"account": "O-A", "authenticationType": "KeyPair", **lists})
-    slot = slots.tag_value(("DB", "S", "T"), slots.ACCOUNT)
-    usage = permissions.AccessRequest(KINDS["TagAssociation"], "n", {}, (slot,), None)
+    provider = ProviderConfigSpec.model_validate({"account": "O-A", "authenticationType": "KeyPair", **allowlists})
+    binding = slots.tag_value(("DB", "S", "T"), slots.ACCOUNT)
+    usage = permissions.AccessRequest(KINDS["TagAssociation"], "n", {}, (binding,), None)
     denied = permissions.check_access(provider, ("n", "default"), usage)
     assert (denied.reason if denied else None) == reason
 
@@ -26,10 +26,10 @@ def test_account_tag_requires_access_to_all_databases_and_schemas(
 @pytest.mark.parametrize(("container", "allowed"), [(("DATABASE", "DB"), False), (("SCHEMA", "DB", "S"), True)])
 def test_inherited_grant_is_limited_to_allowed_schemas(container: tuple[str, ...], allowed: bool) -> None:
     config = {"account": "O-A", "authenticationType": "KeyPair", "allowedSchemas": ["S"]}
-    slot = slots.grant(
+    binding = slots.grant(
         "SELECT", slots.inherited_in("TABLES", slots.object_part(*container)), slots.object_part("ROLE", "R")
     )
-    usage = permissions.AccessRequest(KINDS["GrantPrivilegesToAccountRole"], "n", {}, (slot,), None)
+    usage = permissions.AccessRequest(KINDS["GrantPrivilegesToAccountRole"], "n", {}, (binding,), None)
     assert (
         permissions.check_access(ProviderConfigSpec.model_validate(config), ("n", "default"), usage) is None
     ) == allowed

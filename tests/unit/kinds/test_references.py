@@ -39,7 +39,7 @@ def sheet(**fields: object) -> SheetSpec:
     return SheetSpec.model_validate({"name": "S", **fields})
 
 
-EVERYWHERE = sheet(
+NESTED_SPEC = sheet(
     databaseRef={"name": "db", "namespace": "platform"},
     columns=[
         {"name": "a", "types": ["x"]},
@@ -50,7 +50,7 @@ EVERYWHERE = sheet(
     policyRefs=[{"name": "hide"}, {"name": "show", "namespace": "team-b"}],
 )
 
-FOUND = (
+REFERENCES = (
     ResourceRef("Database", "platform", "db", "databaseRef"),
     ResourceRef("MaskingPolicy", "team", "hide", "columns[1].masking.policyRef"),
     ResourceRef("MaskingPolicy", "team-b", "show", "default.policyRef"),
@@ -59,23 +59,23 @@ FOUND = (
 )
 
 
-@pytest.mark.parametrize(("spec", "found"), [(sheet(), ()), (EVERYWHERE, FOUND)], ids=["none", "at any depth"])
-def test_references_are_found_at_any_depth(spec: SheetSpec, found: tuple[ResourceRef, ...]) -> None:
-    assert find_references(spec, "team") == found
+@pytest.mark.parametrize(("spec", "expected"), [(sheet(), ()), (NESTED_SPEC, REFERENCES)], ids=["none", "at any depth"])
+def test_references_are_found_at_any_depth(spec: SheetSpec, expected: tuple[ResourceRef, ...]) -> None:
+    assert find_references(spec, "team") == expected
 
 
 def test_reference_resolves_to_bare_or_qualified_name() -> None:
-    named = with_resolved_names(EVERYWHERE, {FOUND[0].field: ("D",), FOUND[1].field: ("D", "S", 'a"b')})
-    assert named.database_name == "D"
-    assert named.columns is not None
-    assert [each.masking and each.masking.policy for each in named.columns] == [None, '"D"."S"."a""b"', "P"]
-    assert named.default == EVERYWHERE.default
+    resolved = with_resolved_names(NESTED_SPEC, {REFERENCES[0].field: ("D",), REFERENCES[1].field: ("D", "S", 'a"b')})
+    assert resolved.database_name == "D"
+    assert resolved.columns is not None
+    assert [each.masking and each.masking.policy for each in resolved.columns] == [None, '"D"."S"."a""b"', "P"]
+    assert resolved.default == NESTED_SPEC.default
 
 
 def test_reference_list_resolves_only_when_all_names_are_known() -> None:
-    first, second = FOUND[3].field, FOUND[4].field
-    assert with_resolved_names(EVERYWHERE, {first: ("D", "S", "P")}).policies is None
-    assert with_resolved_names(EVERYWHERE, {first: ("D", "S", "P"), second: ("D", "S", "q")}).policies == [
+    first, second = REFERENCES[3].field, REFERENCES[4].field
+    assert with_resolved_names(NESTED_SPEC, {first: ("D", "S", "P")}).policies is None
+    assert with_resolved_names(NESTED_SPEC, {first: ("D", "S", "P"), second: ("D", "S", "q")}).policies == [
         '"D"."S"."P"',
         '"D"."S"."q"',
     ]
@@ -85,10 +85,10 @@ def test_reference_list_resolves_only_when_all_names_are_known() -> None:
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 def test_reference_to_other_container_resolves_to_qualified_name(kind: Kind) -> None:
     # A derived field is built from several fields, including the object's own database and schema.
-    beside = {each.attribute for each in kind.fields if each.property.derived}
+    derived = {each.attribute for each in kind.fields if each.property.derived}
     for each in kind.fields:
         target = KINDS.get(each.property.reference or "")
-        if each.property.resolves_to in beside:
+        if each.property.resolves_to in derived:
             continue
         if target is not None and target.level is not Scope.ACCOUNT and each.property.change is not Change.IDENTITY:
             containers = target.level.value - 1
@@ -97,6 +97,8 @@ def test_reference_to_other_container_resolves_to_qualified_name(kind: Kind) -> 
 
 def test_reference_can_also_resolve_database_and_schema_names() -> None:
     stream = KINDS["StreamOnTable"].spec.model_validate({"name": "S", "databaseName": "D", "tableRef": {"name": "t"}})
-    named = with_resolved_names(stream, {"tableRef": ("D2", "S 2", "T")})
-    names = {key: value for key, value in named.model_dump(by_alias=True, exclude_none=True).items() if "Name" in key}
+    resolved = with_resolved_names(stream, {"tableRef": ("D2", "S 2", "T")})
+    names = {
+        key: value for key, value in resolved.model_dump(by_alias=True, exclude_none=True).items() if "Name" in key
+    }
     assert names == {"databaseName": "D", "sourceDatabaseName": "D2", "sourceSchemaName": "S 2", "tableName": "T"}

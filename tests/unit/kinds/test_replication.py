@@ -24,18 +24,18 @@ def _row(primary: bool, *, locator: str = "FH2", region: str = "AWS_EU_CENTRAL_1
     }
 
 
-def _seen(*rows: dict[str, Any]) -> Observation:
+def _observation(*rows: dict[str, Any]) -> Observation:
     return Observation({"name": "DB"}, {}, {"account": ACCOUNT, "replication": rows})
 
 
 @pytest.mark.parametrize(
-    "theirs",
+    "foreign_row",
     [_row(True, locator="FH1"), _row(True, region="AWS_US_WEST_2"), _row(True, name="db")],
     ids=["account", "region", "name"],
 )
-def test_row_of_other_account_region_or_name_is_ignored(theirs: dict[str, Any]) -> None:
-    assert find_local_row(_seen(theirs)) is None
-    assert find_local_row(_seen(theirs, _row(False))) == _row(False)
+def test_row_of_other_account_region_or_name_is_ignored(foreign_row: dict[str, Any]) -> None:
+    assert find_local_row(_observation(foreign_row)) is None
+    assert find_local_row(_observation(foreign_row, _row(False))) == _row(False)
 
 
 def test_own_row_is_unknown_without_detail_queries() -> None:
@@ -44,7 +44,7 @@ def test_own_row_is_unknown_without_detail_queries() -> None:
 
 
 @pytest.mark.parametrize(
-    ("rows", "disowned", "replica"),
+    ("rows", "unmanageable", "replica"),
     [
         ((_row(False), _row(True, locator="FH1")), False, True),
         ((_row(True), _row(False, locator="FH1")), True, False),
@@ -54,13 +54,13 @@ def test_own_row_is_unknown_without_detail_queries() -> None:
     ids=["a replica", "promoted", "replicated elsewhere alone", "not replicated"],
 )
 def test_only_unpromoted_replica_is_adopted_or_dropped(
-    rows: tuple[dict[str, Any], ...], disowned: bool, replica: bool
+    rows: tuple[dict[str, Any], ...], unmanageable: bool, replica: bool
 ) -> None:
     assert SECONDARY.disowned is not None
     assert SECONDARY.spared is not None
-    assert bool(SECONDARY.disowned(_seen(*rows))) is disowned
-    assert (SECONDARY.adoptable(_seen(*rows)) is None) is replica
-    assert (SECONDARY.spared(_seen(*rows)) is None) is replica
+    assert bool(SECONDARY.disowned(_observation(*rows))) is unmanageable
+    assert (SECONDARY.adoptable(_observation(*rows)) is None) is replica
+    assert (SECONDARY.spared(_observation(*rows)) is None) is replica
 
 
 def test_drop_is_vetoed_without_detail_queries() -> None:

@@ -96,7 +96,7 @@ def test_functions_share_namespace_separate_from_procedures() -> None:
     assert PROCEDURE.object_class == "PROCEDURE"
 
 
-RETURNED = [
+RETURN_TYPES = [
     # Type in the spec, type returned by Snowflake, whether they match.
     ("INT", "NUMBER(38,0)", True),
     ("VARCHAR", "VARCHAR", True),
@@ -112,11 +112,11 @@ RETURNED = [
 ]
 
 
-@pytest.mark.parametrize(("written", "printed", "same"), RETURNED)
+@pytest.mark.parametrize(("written", "printed", "same"), RETURN_TYPES)
 def test_return_types_are_compared_semantically(written: str, printed: str, same: bool) -> None:
-    live = returned.parse_observed(printed)
-    assert live is not None
-    assert returned.matches(returned.parse(written), live) is same
+    observed = returned.parse_observed(printed)
+    assert observed is not None
+    assert returned.matches(returned.parse(written), observed) is same
 
 
 @pytest.mark.parametrize("text", ["", "TIMESTAMP", "TABLE (INT)", "TABLE (A INT,)", "TABLE (A.B INT)", "INT NOT NULL"])
@@ -126,7 +126,7 @@ def test_invalid_return_type_is_rejected(text: str) -> None:
 
 
 X = {"name": "X", "type": "FLOAT"}
-FAULTS = [
+ERROR_CASES = [
     # Kind, fields, expected error.
     (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: x is another argument's name, too"),
     (
@@ -169,9 +169,9 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS)
-def test_invalid_routine_is_rejected(kind: Any, fields: dict[str, Any], fault: str) -> None:
-    assert fault in "; ".join(validation.validate_spec(kind, _spec(kind, **fields)))
+@pytest.mark.parametrize(("kind", "fields", "error"), ERROR_CASES)
+def test_invalid_routine_is_rejected(kind: Any, fields: dict[str, Any], error: str) -> None:
+    assert error in "; ".join(validation.validate_spec(kind, _spec(kind, **fields)))
 
 
 @pytest.mark.parametrize("body", ["BEGIN RETURN 1; END;", "CASE WHEN 1 = 1 THEN ';' END", "SELECT 1"])
@@ -180,6 +180,6 @@ def test_body_with_valid_semicolons_is_accepted(body: str) -> None:
 
 
 def test_secret_without_external_access_integration_produces_warning() -> None:
-    use = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
-    assert any(each.startswith("spec.secrets:") for each in planning.spec_warnings(PYTHON, _spec(PYTHON, **use)))
-    assert not planning.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **use))
+    fields = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
+    assert any(each.startswith("spec.secrets:") for each in planning.spec_warnings(PYTHON, _spec(PYTHON, **fields)))
+    assert not planning.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **fields))

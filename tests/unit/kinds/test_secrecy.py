@@ -18,12 +18,12 @@ BODY = f"CALL LOG_IN('{CANARY}')"
 CONFIG = f'{{"token":"{CANARY}"}}'
 
 
-def _spec(kind: str, **given: Any) -> Any:
-    return KINDS[kind].spec.model_validate({**IN_SCHEMA, **given})
+def _spec(kind: str, **fields: Any) -> Any:
+    return KINDS[kind].spec.model_validate({**IN_SCHEMA, **fields})
 
 
 @pytest.mark.parametrize(
-    ("given", "row"),
+    ("fields", "row"),
     [
         ({"sqlStatement": BODY}, {"definition": "SELECT 1"}),
         ({"sqlStatement": "SELECT 1"}, {"definition": BODY}),
@@ -32,17 +32,17 @@ def _spec(kind: str, **given: Any) -> Any:
         ({"sqlStatement": "SELECT 1"}, {"definition": "SELECT 1", "config": CONFIG}),
     ],
 )
-def test_task_statement_and_config_are_redacted(given: dict[str, Any], row: dict[str, Any]) -> None:
-    kind, spec = KINDS["Task"], _spec("Task", **given)
+def test_task_statement_and_config_are_redacted(fields: dict[str, Any], row: dict[str, Any]) -> None:
+    kind, spec = KINDS["Task"], _spec("Task", **fields)
     target = kind.target(("D", "S", "X"))
-    seen = Observation({"name": "X", "state": "suspended", "predecessors": "[]", **row}, {}, {"graph": ()})
-    found = planning.diff_fields(kind, spec, seen, ("config", "sqlStatement"))
-    steps = altering.build_alter(kind, target, spec, seen, found)
+    observation = Observation({"name": "X", "state": "suspended", "predecessors": "[]", **row}, {}, {"graph": ()})
+    diffs = planning.diff_fields(kind, spec, observation, ("config", "sqlStatement"))
+    steps = altering.build_alter(kind, target, spec, observation, diffs)
     created = planning.build_create(kind, target, spec)
     assert steps
-    told = [form for each in found for form in (each.corrected_message, str(each))]
-    shown = (*told, *map(repr, steps), *(str(step.statement) for step in steps), str(created), repr(spec))
-    assert not [each for each in shown if CANARY in each]
+    messages = [form for each in diffs for form in (each.corrected_message, str(each))]
+    outputs = (*messages, *map(repr, steps), *(str(step.statement) for step in steps), str(created), repr(spec))
+    assert not [each for each in outputs if CANARY in each]
     assert CANARY in created.text + str(row)
 
 
@@ -50,27 +50,27 @@ def test_task_statement_and_config_are_redacted(given: dict[str, Any], row: dict
     "text", [f"SELECT 1; '{CANARY}'", f"BEGIN SELECT 1; END '{CANARY}'", f"'{CANARY}' ; ;", f"'{CANARY}"]
 )
 def test_statement_validation_error_omits_string_literals(text: str) -> None:
-    faults = validation.validate_spec(KINDS["Task"], _spec("Task", sqlStatement=text))
-    assert faults
-    assert CANARY not in str(faults)
+    errors = validation.validate_spec(KINDS["Task"], _spec("Task", sqlStatement=text))
+    assert errors
+    assert CANARY not in str(errors)
 
 
 def test_secret_value_in_field_group_is_tracked_by_version_and_redacted() -> None:
     kind = KINDS["ExternalStage"]
     key = {"name": "aws", "key": "k"}
     spec = _spec("ExternalStage", url="s3://b/", credentials={"awsKeyId": key, "awsSecretKey": key})
-    given = [
+    fields = [
         with_secret_values(
             spec, {each: build_secret_input(each, value, "uid") for each in find_secret_references(spec)}
         )
         for value in (CANARY, "another")
     ]
-    before, after = (fingerprint.field_hashes(kind, each) for each in given)
+    before, after = (fingerprint.field_hashes(kind, each) for each in fields)
     assert fingerprint.changed_fields(before, after) >= {"credentials"}
-    created = planning.build_create(kind, kind.target(("D", "S", "X")), given[0])
+    created = planning.build_create(kind, kind.target(("D", "S", "X")), fields[0])
     assert created.text.count(CANARY) == 2
-    seen = Observation({"has_credentials": "N", "url": "s3://b/"})
-    (difference,) = planning.diff_fields(kind, given[0], seen, ())
-    (refusal,) = recreation.recreate_errors(kind, given[0], _spec("ExternalStage", url="s3://b/"))
-    shown = (str(created), repr(given[0]), difference.corrected_message, str(difference), refusal, repr(difference))
-    assert not [each for each in shown if CANARY in each]
+    observation = Observation({"has_credentials": "N", "url": "s3://b/"})
+    (difference,) = planning.diff_fields(kind, fields[0], observation, ())
+    (denial,) = recreation.recreate_errors(kind, fields[0], _spec("ExternalStage", url="s3://b/"))
+    outputs = (str(created), repr(fields[0]), difference.corrected_message, str(difference), denial, repr(difference))
+    assert not [each for each in outputs if CANARY in each]

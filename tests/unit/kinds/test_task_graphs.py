@@ -25,7 +25,7 @@ FINALIZER: Row = {
 
 
 @pytest.mark.parametrize(
-    ("rows", "around"),
+    ("rows", "expected"),
     [
         ((ROOT, CHILD), ['ALTER TASK "D"."S"."R" SUSPEND', 'ALTER TASK "D"."S"."R" RESUME']),
         ((ROOT, FINALIZER), ['ALTER TASK "D"."S"."R" SUSPEND', 'ALTER TASK "D"."S"."R" RESUME']),
@@ -34,10 +34,12 @@ FINALIZER: Row = {
         ((), []),
     ],
 )
-def test_running_root_is_suspended_while_task_in_its_graph_is_dropped(rows: tuple[Row, ...], around: list[str]) -> None:
+def test_running_root_is_suspended_while_task_in_its_graph_is_dropped(
+    rows: tuple[Row, ...], expected: list[str]
+) -> None:
     steps = around_drop(Target("TASK", ("D", "S", "T")), rows)
-    assert [each.statement.text for each in steps] == around
-    assert [each.resumes is not None for each in steps] == [text.endswith("RESUME") for text in around]
+    assert [each.statement.text for each in steps] == expected
+    assert [each.resumes is not None for each in steps] == [text.endswith("RESUME") for text in expected]
 
 
 @pytest.mark.parametrize(
@@ -54,12 +56,12 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
 ) -> None:
     spec = TASK.spec.model_validate({**SPEC, "suspend": suspend})
     row = {**CHILD, "state": "suspended", "definition": "SELECT 1", "last_suspended_reason": reason}
-    found = planning.diff_fields(TASK, spec, Observation(row), {"suspend"})
-    assert [each.change for each in found] == ([change] if change else [])
+    diffs = planning.diff_fields(TASK, spec, Observation(row), {"suspend"})
+    assert [each.change for each in diffs] == ([change] if change else [])
 
 
 @pytest.mark.parametrize(
-    ("fields", "fault"),
+    ("fields", "error"),
     [
         ({"schedule": "5 SECONDS"}, "spec.schedule: '5 SECONDS' isn't between"),
         ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: 'USING CRON * * * * UTC' is no schedule"),
@@ -70,9 +72,9 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
         ({"when": "TRUE AS SELECT 1;"}, "spec.when: ; in line 1 ends an expression"),
     ],
 )
-def test_invalid_task_is_rejected(fields: dict[str, Any], fault: str) -> None:
-    (told,) = validate_spec(TASK, TASK.spec.model_validate({**SPEC, **fields}))
-    assert told.startswith(fault)
+def test_invalid_task_is_rejected(fields: dict[str, Any], error: str) -> None:
+    (message,) = validate_spec(TASK, TASK.spec.model_validate({**SPEC, **fields}))
+    assert message.startswith(error)
 
 
 def test_block_counts_as_one_statement() -> None:

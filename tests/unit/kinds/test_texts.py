@@ -12,10 +12,10 @@ from freehold.observation import UNKNOWN, Observation
 TARGET = Target("TASK", ("D", "S", "T"))
 
 
-def _facts(field: object) -> Property:
-    facts = field.json_schema_extra  # type: ignore[attr-defined]
-    assert isinstance(facts, Property)
-    return facts
+def _property(field: object) -> Property:
+    metadata = field.json_schema_extra  # type: ignore[attr-defined]
+    assert isinstance(metadata, Property)
+    return metadata
 
 
 @pytest.mark.parametrize(
@@ -86,7 +86,7 @@ def test_detail_is_unknown_until_query_returns_it() -> None:
 
 
 def test_alter_and_remove_use_declared_keywords() -> None:
-    facts = _facts(
+    metadata = _property(
         sql_fragment(
             "WHEN",
             check=bodies.check_expression,
@@ -96,16 +96,18 @@ def test_alter_and_remove_use_declared_keywords() -> None:
             remove="REMOVE WHEN",
         )
     )
-    assert facts.alter is not None
-    assert facts.clause is not None
-    assert str(facts.clause("a --b")) == "WHEN a --b\n"
-    assert [str(each) for each in facts.alter(TARGET, "a > 1 ", None)] == ['ALTER TASK "D"."S"."T" MODIFY WHEN a > 1']
-    assert [str(each) for each in facts.alter(TARGET, None, "A")] == ['ALTER TASK "D"."S"."T" REMOVE WHEN']
-    assert facts.alter(TARGET, None, None) == ()
+    assert metadata.alter is not None
+    assert metadata.clause is not None
+    assert str(metadata.clause("a --b")) == "WHEN a --b\n"
+    assert [str(each) for each in metadata.alter(TARGET, "a > 1 ", None)] == [
+        'ALTER TASK "D"."S"."T" MODIFY WHEN a > 1'
+    ]
+    assert [str(each) for each in metadata.alter(TARGET, None, "A")] == ['ALTER TASK "D"."S"."T" REMOVE WHEN']
+    assert metadata.alter(TARGET, None, None) == ()
 
 
 def test_field_without_remove_clause_is_kept_when_unset() -> None:
-    facts = _facts(
+    metadata = _property(
         sql_fragment(
             "AS",
             check=bodies.check_query,
@@ -115,4 +117,4 @@ def test_field_without_remove_clause_is_kept_when_unset() -> None:
             required=True,
         )
     )
-    assert facts.reset.keep
+    assert metadata.reset.keep

@@ -20,38 +20,38 @@ from freehold import exports
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
 from freehold.kinds.utility.sqlstatement import SQLStatementSpec, execute_hash
 from freehold.recreation import FORCE_NEW_ANNOTATION
-from tests.unit.reconciler.test_sql_statements import Place
+from tests.unit.reconciler.test_sql_statements import SqlStatementEnv
 
 
 def _cases(kind: str) -> pytest.MarkDecorator:
-    found = yaml.load((Path(__file__).parent / f"cases/utility/{kind}.yaml").read_text(), yaml.CSafeLoader)
-    return pytest.mark.parametrize("case", found, ids=lambda case: case["case"])
+    cases = yaml.load((Path(__file__).parent / f"cases/utility/{kind}.yaml").read_text(), yaml.CSafeLoader)
+    return pytest.mark.parametrize("case", cases, ids=lambda case: case["case"])
 
 
 @_cases("sqlstatement")
 async def test_sql_statements_match_golden_cases(case: dict[str, Any]) -> None:
     spec = case["spec"]
-    place = Place(**spec | case.get("last", {}))
-    ran = place.snowflake.ran
-    place.snowflake.shown = lambda: tuple(case.get("effect" if ran[-1:] == [spec["execute"]] else "rows", ()))
+    env = SqlStatementEnv(**spec | case.get("last", {}))
+    ran = env.snowflake.ran
+    env.snowflake.query_rows = lambda: tuple(case.get("effect" if ran[-1:] == [spec["execute"]] else "rows", ()))
     if "last" in case:
-        await place.settle()
-        order = {FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(spec))}
-        place.edit(order if case.get("forceNew") else None, **spec)
+        await env.settle()
+        annotations = {FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(spec))}
+        env.edit(annotations if case.get("forceNew") else None, **spec)
     if case.get("deleted"):
-        place.delete()
+        env.delete()
     before = len(ran)
-    await place.settle()
+    await env.settle()
     assert ran[before:] == case["sends"]
-    assert place.gone() if case.get("deleted") else place.condition()[1] == case.get("stops", "Available")
+    assert env.is_deleted() if case.get("deleted") else env.condition()[1] == case.get("stops", "Available")
 
 
 @_cases("fieldexport")
 def test_field_exports_match_golden_cases(case: dict[str, Any]) -> None:
     spec = FieldExportSpec.model_validate(case["spec"])
-    faults = FIELD_EXPORT.validate(spec)
+    errors = FIELD_EXPORT.validate(spec)
     if "refused" in case:
-        assert case["refused"] in faults[0]
+        assert case["refused"] in errors[0]
         return
     value = exports.value_at(case["status"], exports.parse_status_path(spec.from_.path))
-    assert (faults, None if value is None else exports.serialize_value(value)) == ((), case["writes"])
+    assert (errors, None if value is None else exports.serialize_value(value)) == ((), case["writes"])

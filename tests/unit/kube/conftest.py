@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from freehold.kube.client import KubeClient
-from tests.unit.kube.script import Script, client_of
+from tests.unit.kube.script import Script, client_for
 
 
 @pytest.fixture
@@ -16,20 +16,20 @@ def script() -> Script:
 
 @pytest.fixture
 async def kube(script: Script) -> AsyncIterator[KubeClient]:
-    async with client_of(script.handle) as kube:
+    async with client_for(script.handle) as kube:
         yield kube
 
 
 @pytest.fixture
-def no_waiting(monkeypatch: pytest.MonkeyPatch) -> list[float]:
+def skipped_delays(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     """Skip retry delays, and return the list of requested delays in seconds."""
-    asked: list[float] = []
+    delays: list[float] = []
     sleep = asyncio.sleep
 
     async def record(delay: float) -> None:
         if delay:
-            asked.append(delay)
+            delays.append(delay)
         await sleep(0)
 
     monkeypatch.setattr("freehold.kube.transport.asyncio.sleep", record)
-    return asked
+    return delays

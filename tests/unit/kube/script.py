@@ -16,7 +16,7 @@ from kubernetes_asyncio.client import Configuration
 
 from freehold.kube.client import KubeClient
 
-Answer = Callable[[web.Request], Awaitable[web.StreamResponse]]
+Responder = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
 
 def secret(name: str, version: str, **metadata: Any) -> dict[str, Any]:
@@ -27,27 +27,27 @@ def secret(name: str, version: str, **metadata: Any) -> dict[str, Any]:
     }
 
 
-def reply(body: object, status: int = 200, headers: Mapping[str, str] | None = None) -> Answer:
-    async def answer(_request: web.Request) -> web.StreamResponse:
+def reply(body: object, status: int = 200, headers: Mapping[str, str] | None = None) -> Responder:
+    async def respond(_request: web.Request) -> web.StreamResponse:
         return web.json_response(body, status=status, headers=headers)
 
-    return answer
+    return respond
 
 
-def refuse(status: int, reason: str, headers: Mapping[str, str] | None = None) -> Answer:
+def error_response(status: int, reason: str, headers: Mapping[str, str] | None = None) -> Responder:
     body = {"kind": "Status", "status": "Failure", "code": status, "reason": reason, "message": f"refused: {reason}"}
     return reply(body, status, headers)
 
 
-def listed(*objects: Mapping[str, Any], version: str, more: str = "") -> Answer:
+def list_response(*objects: Mapping[str, Any], version: str, continue_token: str = "") -> Responder:
     items = [{k: v for k, v in each.items() if k not in ("apiVersion", "kind")} for each in objects]
-    return reply({"metadata": {"resourceVersion": version, "continue": more}, "items": items})
+    return reply({"metadata": {"resourceVersion": version, "continue": continue_token}, "items": items})
 
 
-def watched(*events: tuple[str, Mapping[str, Any]], tail: bytes = b"", hold: bool = False) -> Answer:
+def watch_response(*events: tuple[str, Mapping[str, Any]], tail: bytes = b"", hold: bool = False) -> Responder:
     """Send the events and then `tail`. End the watch, or keep it open and idle if `hold` is set."""
 
-    async def answer(request: web.Request) -> web.StreamResponse:
+    async def respond(request: web.Request) -> web.StreamResponse:
         response = web.StreamResponse()
         await response.prepare(request)
         for kind, body in events:
@@ -57,10 +57,10 @@ def watched(*events: tuple[str, Mapping[str, Any]], tail: bytes = b"", hold: boo
             await asyncio.Event().wait()
         return response
 
-    return answer
+    return respond
 
 
-async def cut(request: web.Request) -> web.StreamResponse:
+async def disconnect(request: web.Request) -> web.StreamResponse:
     """Abort the connection without a response."""
     assert request.transport is not None
     request.transport.abort()
@@ -71,22 +71,22 @@ async def cut(request: web.Request) -> web.StreamResponse:
 class Script:
     """Queued responses and recorded requests. Once the queue is empty, requests are held open like idle watches."""
 
-    answers: deque[Answer] = field(default_factory=deque)
+    responses: deque[Responder] = field(default_factory=deque)
     requests: list[web.Request] = field(default_factory=list)
 
-    def then(self, *answers: Answer) -> None:
-        self.answers.extend(answers)
+    def then(self, *responses: Responder) -> None:
+        self.responses.extend(responses)
 
     @property
-    def asked(self) -> list[str]:
+    def verbs(self) -> list[str]:
         """LIST, WATCH or the HTTP method of each request."""
         return [_verb(request) for request in self.requests]
 
     async def handle(self, request: web.Request) -> web.StreamResponse:
         await request.read()
         self.requests.append(request)
-        answer = self.answers.popleft() if self.answers else watched(hold=True)
-        return await answer(request)
+        respond = self.responses.popleft() if self.responses else watch_response(hold=True)
+        return await respond(request)
 
 
 def _verb(request: web.Request) -> str:
@@ -103,7 +103,9 @@ async def until(condition: Callable[[], bool], within: float = 10.0) -> None:
 
 
 @asynccontextmanager
-async def client_of(handle: Answer, load: Callable[[Configuration], None] | None = None) -> AsyncIterator[KubeClient]:
+async def client_for(
+    handle: Responder, load: Callable[[Configuration], None] | None = None
+) -> AsyncIterator[KubeClient]:
     app = web.Application()
     app.router.add_route("*", "/{path:.*}", handle)
 
@@ -132,23 +134,23 @@ class Store:
 
     async def handle(self, request: web.Request) -> web.StreamResponse:
         if "limit" in request.query:
-            return await listed(*self.objects.values(), version=str(self.version))(request)
+            return await list_response(*self.objects.values(), version=str(self.version))(request)
         body = await request.json() if request.can_read_body else {}
         name = body["metadata"]["name"] if request.method == "POST" else request.path.rpartition("/")[2]
-        answer = refuse(500, "InternalError") if self.down else self._answer(request.method, name, body)
-        return await answer(request)
+        respond = error_response(500, "InternalError") if self.down else self._respond(request.method, name, body)
+        return await respond(request)
 
-    def _answer(self, method: str, name: str, body: dict[str, Any]) -> Answer:
-        found = self.objects.get(name)
-        if method == "POST" and found:
-            return refuse(409, "AlreadyExists")
-        if method != "POST" and not found:
-            return refuse(404, "NotFound")
+    def _respond(self, method: str, name: str, body: dict[str, Any]) -> Responder:
+        stored = self.objects.get(name)
+        if method == "POST" and stored:
+            return error_response(409, "AlreadyExists")
+        if method != "POST" and not stored:
+            return error_response(404, "NotFound")
         if method == "GET":
-            return reply(found)
+            return reply(stored)
         expected = body["preconditions" if method == "DELETE" else "metadata"]
-        if found and expected["resourceVersion"] != found["metadata"]["resourceVersion"]:
-            return refuse(409, "Conflict")
+        if stored and expected["resourceVersion"] != stored["metadata"]["resourceVersion"]:
+            return error_response(409, "Conflict")
         self.version += 1
         if method == "DELETE":
             return reply(self.objects.pop(name))

@@ -21,13 +21,26 @@ from freehold.kube.client import KubeClient
 from freehold.kube.connection import resolve_proxy
 from freehold.kube.objects import NAMESPACES, SECRETS, Object
 from freehold.kube.transport import MAX_REQUEST_ATTEMPTS
-from tests.unit.kube.script import Answer, Script, client_of, cut, listed, refuse, reply, secret, watched
+from tests.unit.kube.script import (
+    Responder,
+    Script,
+    client_for,
+    disconnect,
+    error_response,
+    list_response,
+    reply,
+    secret,
+    watch_response,
+)
 
-pytestmark = pytest.mark.usefixtures("no_waiting")
+pytestmark = pytest.mark.usefixtures("skipped_delays")
 
 
 async def test_list_paginates_and_sets_kind_on_items(kube: KubeClient, script: Script) -> None:
-    script.then(listed(secret("a", "1"), version="5", more="token"), listed(secret("b", "2"), version="5"))
+    script.then(
+        list_response(secret("a", "1"), version="5", continue_token="token"),
+        list_response(secret("b", "2"), version="5"),
+    )
     pages = [page async for page in kube.list(SECRETS, label_selector="x=y")]
     assert [str(each.key) for page in pages for each in page.objects] == ["Secret n/a", "Secret n/b"]
     assert [page.resource_version for page in pages] == ["5", "5"]
@@ -66,8 +79,8 @@ async def test_writes_send_their_options(kube: KubeClient, script: Script) -> No
     await kube.apply(SECRETS, "a", "n", {}, field_manager="me", subresource="status")
     await kube.patch(SECRETS, "a", "n", {"x": None})
     await kube.delete(SECRETS, "a", "n", uid="u", resource_version="1")
-    seen = [(each.method, each.raw_path, each.content_type) for each in script.requests]
-    assert seen == [
+    received = [(each.method, each.raw_path, each.content_type) for each in script.requests]
+    assert received == [
         ("POST", "/api/v1/namespaces/n/secrets?dryRun=All&fieldManager=me", "application/json"),
         ("PUT", "/api/v1/namespaces/n/secrets/a", "application/json"),
         (
@@ -88,65 +101,69 @@ async def test_replace_without_resource_version_is_rejected(kube: KubeClient) ->
 
 
 @pytest.mark.parametrize(
-    ("answer", "expected"),
+    ("response", "expected"),
     [
-        (refuse(401, "Unauthorized"), errors.Unauthorized),
-        (refuse(403, "Forbidden"), errors.Forbidden),
-        (refuse(404, "NotFound"), errors.NotFound),
+        (error_response(401, "Unauthorized"), errors.Unauthorized),
+        (error_response(403, "Forbidden"), errors.Forbidden),
+        (error_response(404, "NotFound"), errors.NotFound),
         (reply("404 page not found", 404), errors.NotServed),
-        (refuse(409, "AlreadyExists"), errors.AlreadyExists),
-        (refuse(409, "Conflict"), errors.Conflict),
-        (refuse(410, "Expired"), errors.Gone),
-        (refuse(422, "Invalid"), errors.Invalid),
-        (refuse(429, "TooManyRequests"), errors.TooManyRequests),
-        (refuse(500, "InternalError"), errors.Unavailable),
-        (cut, errors.Unavailable),
-        (watched(tail=b"<html>Down for maintenance</html>"), errors.Unavailable),
+        (error_response(409, "AlreadyExists"), errors.AlreadyExists),
+        (error_response(409, "Conflict"), errors.Conflict),
+        (error_response(410, "Expired"), errors.Gone),
+        (error_response(422, "Invalid"), errors.Invalid),
+        (error_response(429, "TooManyRequests"), errors.TooManyRequests),
+        (error_response(500, "InternalError"), errors.Unavailable),
+        (disconnect, errors.Unavailable),
+        (watch_response(tail=b"<html>Down for maintenance</html>"), errors.Unavailable),
     ],
 )
 async def test_each_failure_raises_its_own_error_class(
-    kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
+    kube: KubeClient, script: Script, response: Responder, expected: type[errors.ApiError]
 ) -> None:
     # aiohttp itself retries an idempotent request once after a disconnect.
-    script.then(*[answer] * 2 * MAX_REQUEST_ATTEMPTS)
+    script.then(*[response] * 2 * MAX_REQUEST_ATTEMPTS)
     with pytest.raises(errors.ApiError) as caught:
         await kube.get(SECRETS, "a", "n")
     assert type(caught.value) is expected
 
 
 async def test_unhandled_request_is_retried_after_retry_after_delay(
-    kube: KubeClient, script: Script, no_waiting: list[float]
+    kube: KubeClient, script: Script, skipped_delays: list[float]
 ) -> None:
     busy = {"Retry-After": "7"}
-    script.then(refuse(429, "TooManyRequests", busy), refuse(503, "ServiceUnavailable", busy), reply(secret("a", "1")))
+    script.then(
+        error_response(429, "TooManyRequests", busy),
+        error_response(503, "ServiceUnavailable", busy),
+        reply(secret("a", "1")),
+    )
     await kube.create(SECRETS, secret("a", "1"), "n")
-    assert no_waiting == [7.0, 7.0]
+    assert skipped_delays == [7.0, 7.0]
 
 
 async def test_long_retry_after_is_raised_to_caller(kube: KubeClient, script: Script) -> None:
-    script.then(refuse(429, "TooManyRequests", {"Retry-After": "120"}))
+    script.then(error_response(429, "TooManyRequests", {"Retry-After": "120"}))
     with pytest.raises(errors.TooManyRequests) as caught:
         await kube.get(SECRETS, "a", "n")
     assert caught.value.retry_after == 120
 
 
-@pytest.mark.parametrize("answer", [cut, refuse(500, "InternalError")])
+@pytest.mark.parametrize("response", [disconnect, error_response(500, "InternalError")])
 async def test_read_is_retried_but_write_with_unknown_outcome_is_not(
-    kube: KubeClient, script: Script, answer: Answer
+    kube: KubeClient, script: Script, response: Responder
 ) -> None:
-    script.then(answer)
+    script.then(response)
     with pytest.raises(errors.Unavailable):
         await kube.create(SECRETS, secret("a", "1"), "n")
-    script.then(answer, reply(secret("a", "1")))
+    script.then(response, reply(secret("a", "1")))
     await kube.get(SECRETS, "a", "n")
-    assert script.asked == ["POST", "GET", "GET"]
+    assert script.verbs == ["POST", "GET", "GET"]
 
 
 async def test_refused_connection_is_retried_even_for_writes(unused_tcp_port: int) -> None:
-    async def nowhere(configuration: Configuration) -> None:
+    async def unreachable(configuration: Configuration) -> None:
         configuration.host = f"http://127.0.0.1:{unused_tcp_port}"
 
-    async with KubeClient(nowhere) as kube:
+    async with KubeClient(unreachable) as kube:
         with pytest.raises(errors.Unavailable) as caught:
             await kube.create(SECRETS, secret("a", "1"), "n")
     assert caught.value.unsent
@@ -154,20 +171,20 @@ async def test_refused_connection_is_retried_even_for_writes(unused_tcp_port: in
 
 async def test_rotated_token_is_reloaded_after_one_401() -> None:
     tokens = ["Bearer old", "Bearer new"]
-    seen: list[str] = []
+    received: list[str] = []
 
     def load(configuration: Configuration) -> None:
         configuration.api_key["BearerToken"] = tokens.pop(0)
 
     async def only_new(request: web.Request) -> web.StreamResponse:
-        seen.append(request.headers["Authorization"])
-        answer = reply(secret("a", "1")) if seen[-1] == "Bearer new" else refuse(401, "Unauthorized")
-        return await answer(request)
+        received.append(request.headers["Authorization"])
+        response = reply(secret("a", "1")) if received[-1] == "Bearer new" else error_response(401, "Unauthorized")
+        return await response(request)
 
-    async with client_of(only_new, load) as kube:
+    async with client_for(only_new, load) as kube:
         await kube.get(SECRETS, "a", "n")
         await asyncio.gather(*(kube.get(SECRETS, "a", "n") for _ in range(5)))
-    assert seen == ["Bearer old"] + ["Bearer new"] * 6
+    assert received == ["Bearer old"] + ["Bearer new"] * 6
 
 
 async def test_netrc_does_not_override_bearer_token(
@@ -180,7 +197,7 @@ async def test_netrc_does_not_override_bearer_token(
     def load(configuration: Configuration) -> None:
         configuration.api_key["BearerToken"] = "Bearer token"
 
-    async with client_of(script.handle, load) as kube:
+    async with client_for(script.handle, load) as kube:
         await kube.get(SECRETS, "a", "n")
     assert script.requests[0].headers["Authorization"] == "Bearer token"
 
@@ -207,10 +224,10 @@ def test_kubeconfig_proxy_takes_precedence_over_environment(
 async def test_requests_go_through_the_proxy(script: Script) -> None:
     script.then(reply(secret("a", "1")))
 
-    def behind(configuration: Configuration) -> None:
+    def use_proxy(configuration: Configuration) -> None:
         configuration.proxy, configuration.host = configuration.host, "http://api.invalid"
 
-    async with client_of(script.handle, behind) as kube:
+    async with client_for(script.handle, use_proxy) as kube:
         await kube.get(SECRETS, "a", "n")
     assert script.requests[0].headers["Host"] == "api.invalid"
 
@@ -223,7 +240,7 @@ async def test_missing_kubeconfig_raises_without_logging(tmp_path: Path, caplog:
     assert not caplog.records
 
 
-async def test_temporarily_missing_credentials_are_reloaded(no_waiting: list[float]) -> None:
+async def test_temporarily_missing_credentials_are_reloaded(skipped_delays: list[float]) -> None:
     loads = 0
 
     def load(configuration: Configuration) -> None:
@@ -235,11 +252,11 @@ async def test_temporarily_missing_credentials_are_reloaded(no_waiting: list[flo
 
     async def only_new(request: web.Request) -> web.StreamResponse:
         fresh = request.headers["Authorization"] == "Bearer 3"
-        return await (reply(secret("a", "1")) if fresh else refuse(401, "Unauthorized"))(request)
+        return await (reply(secret("a", "1")) if fresh else error_response(401, "Unauthorized"))(request)
 
-    async with client_of(only_new, load) as kube:
+    async with client_for(only_new, load) as kube:
         await kube.create(SECRETS, secret("a", "1"), "n")
-    assert (loads, len(no_waiting)) == (3, 1)
+    assert (loads, len(skipped_delays)) == (3, 1)
 
 
 async def test_server_time_is_read_from_date_header(kube: KubeClient, script: Script) -> None:
@@ -247,8 +264,8 @@ async def test_server_time_is_read_from_date_header(kube: KubeClient, script: Sc
         _ = kube.server_time
     script.then(reply(secret("a", "1"), headers={"Date": "Tue, 01 Jan 2030 00:00:00 GMT"}))
     await kube.get(SECRETS, "a", "n")
-    passed = kube.server_time - datetime(2030, 1, 1, tzinfo=UTC)
-    assert 0 <= passed.total_seconds() < 10
+    elapsed = kube.server_time - datetime(2030, 1, 1, tzinfo=UTC)
+    assert 0 <= elapsed.total_seconds() < 10
 
 
 async def test_server_warnings_are_logged(kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture) -> None:
@@ -258,7 +275,9 @@ async def test_server_warnings_are_logged(kube: KubeClient, script: Script, capl
 
 
 async def test_watch_yields_events_until_server_ends_it(kube: KubeClient, script: Script) -> None:
-    script.then(watched(("ADDED", secret("a", "1")), ("BOOKMARK", secret("", "9")), ("NOVELTY", secret("a", "10"))))
+    script.then(
+        watch_response(("ADDED", secret("a", "1")), ("BOOKMARK", secret("", "9")), ("NOVELTY", secret("a", "10")))
+    )
     events = [event async for event in kube.watch(SECRETS, resource_version="0")]
     assert [(each.type, each.object.resource_version) for each in events] == [
         ("ADDED", "1"),
@@ -268,20 +287,20 @@ async def test_watch_yields_events_until_server_ends_it(kube: KubeClient, script
 
 
 @pytest.mark.parametrize(
-    ("answer", "expected"),
+    ("response", "expected"),
     [
-        (watched(("ERROR", {"kind": "Status", "code": 410, "reason": "Expired"})), errors.Gone),
-        (refuse(410, "Expired"), errors.Gone),
-        (watched(("ADDED", secret("a", "1")), tail=b'{"type": "ADD'), errors.Unavailable),
-        (watched(hold=True), errors.Unavailable),
-        (cut, errors.Unavailable),
+        (watch_response(("ERROR", {"kind": "Status", "code": 410, "reason": "Expired"})), errors.Gone),
+        (error_response(410, "Expired"), errors.Gone),
+        (watch_response(("ADDED", secret("a", "1")), tail=b'{"type": "ADD'), errors.Unavailable),
+        (watch_response(hold=True), errors.Unavailable),
+        (disconnect, errors.Unavailable),
     ],
     ids=["ERROR event", "HTTP 410", "torn line", "silence", "cut"],
 )
 async def test_broken_watch_raises_error(
-    kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
+    kube: KubeClient, script: Script, response: Responder, expected: type[errors.ApiError]
 ) -> None:
-    script.then(answer)
+    script.then(response)
     with pytest.raises(errors.ApiError) as caught:
         async for _ in kube.watch(SECRETS, resource_version="0", idle_timeout=0.2):
             pass
@@ -308,7 +327,7 @@ async def test_fence_blocks_only_write_retries_within_reconcile(kube: KubeClient
             raise RuntimeError("lost")
 
     kube.fence = fence
-    script.then(refuse(429, "TooManyRequests"), *[reply(secret("a", "1"))] * 2)
+    script.then(error_response(429, "TooManyRequests"), *[reply(secret("a", "1"))] * 2)
     with tenure.use_fencing_token(tenure.FencingToken(1, 1)):
         with pytest.raises(RuntimeError, match="lost"):
             await kube.delete(SECRETS, "a", "n")

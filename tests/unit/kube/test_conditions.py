@@ -24,10 +24,10 @@ def test_transition_time_changes_only_with_status() -> None:
 
 
 def test_conditions_round_trip_through_json() -> None:
-    made = build_condition("Ready", "True", "Available", "made", generation=1, previous=(), now=NOON)
-    raw = made.model_dump(mode="json", by_alias=True)
+    ready = build_condition("Ready", "True", "Available", "made", generation=1, previous=(), now=NOON)
+    raw = ready.model_dump(mode="json", by_alias=True)
     assert raw["lastTransitionTime"] == "2030-01-01T12:00:00Z"
-    assert get_conditions(Object({"status": {"conditions": [raw, {"type": "Forged"}]}})) == (made,)
+    assert get_conditions(Object({"status": {"conditions": [raw, {"type": "Forged"}]}})) == (ready,)
 
 
 def test_long_message_keeps_prefix_and_query_id() -> None:
@@ -40,8 +40,8 @@ def test_long_message_keeps_prefix_and_query_id() -> None:
 
 @pytest.mark.parametrize("text", ["short", "x" * 40_000])
 def test_has_condition_matches_truncated_message(text: str) -> None:
-    told = build_condition("Ready", "False", "Error", text, generation=1, previous=(), now=NOON)
-    resource = Object({"status": {"conditions": [told.model_dump(mode="json", by_alias=True)]}})
+    ready = build_condition("Ready", "False", "Error", text, generation=1, previous=(), now=NOON)
+    resource = Object({"status": {"conditions": [ready.model_dump(mode="json", by_alias=True)]}})
     assert has_condition(resource, text, reason="Error")
     assert not has_condition(resource, text, reason="Other")
     assert not has_condition(resource, text + "y", reason="Error")

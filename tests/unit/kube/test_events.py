@@ -15,7 +15,7 @@ import pytest
 from freehold.kube.client import KubeClient
 from freehold.kube.events import MAX_DISTINCT_NOTES, MAX_NOTE_BYTES, EventRecorder
 from freehold.kube.objects import Object
-from tests.unit.kube.script import Script, cut, refuse, reply
+from tests.unit.kube.script import Script, disconnect, error_response, reply
 
 RESOURCE = Object(
     {
@@ -75,7 +75,7 @@ async def test_repeated_event_updates_series_periodically(kube: KubeClient, scri
         for _ in range(11):
             recorder.record(RESOURCE, "Warning", "Failed", "no such role")
             clock.now += timedelta(seconds=13)
-    assert script.asked == ["POST", "PATCH"]
+    assert script.verbs == ["POST", "PATCH"]
     series = (await bodies(script))[1]["series"]
     assert series == {"count": 11, "lastObservedTime": "2030-01-01T00:02:10.000000Z"}
 
@@ -99,36 +99,36 @@ async def test_repeat_after_quiet_period_creates_new_event(kube: KubeClient, scr
         recorder.record(RESOURCE, "Warning", "Failed", "no")
         clock.now += timedelta(minutes=10)
         recorder.record(RESOURCE, "Warning", "Failed", "no")
-    assert script.asked == ["POST", "POST"]
+    assert script.verbs == ["POST", "POST"]
 
 
 async def test_expired_event_is_recreated_with_its_series(kube: KubeClient, script: Script) -> None:
     clock = Clock()
-    script.then(reply({}, 201), refuse(404, "NotFound"), reply({}, 201))
+    script.then(reply({}, 201), error_response(404, "NotFound"), reply({}, 201))
     async with recording(kube, clock) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
         clock.now += timedelta(minutes=3)
         recorder.record(RESOURCE, "Warning", "Failed", "no")
-    assert script.asked == ["POST", "PATCH", "POST"]
+    assert script.verbs == ["POST", "PATCH", "POST"]
     assert (await bodies(script))[2]["series"]["count"] == 2
 
 
 async def test_event_with_lost_response_is_patched_on_repeat(kube: KubeClient, script: Script) -> None:
     clock = Clock()
-    script.then(cut, reply({}))
+    script.then(disconnect, reply({}))
     async with recording(kube, clock) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
         clock.now += timedelta(minutes=3)
         recorder.record(RESOURCE, "Warning", "Failed", "no")
-    assert script.asked == ["POST", "PATCH"]
+    assert script.verbs == ["POST", "PATCH"]
 
 
 async def test_rejected_events_are_dropped(kube: KubeClient, script: Script) -> None:
-    script.then(refuse(403, "Forbidden"), reply({}, 201))
+    script.then(error_response(403, "Forbidden"), reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
         recorder.record(RESOURCE, "Normal", "Created", "yes")
-    assert script.asked == ["POST", "POST"]
+    assert script.verbs == ["POST", "POST"]
 
 
 async def test_event_is_logged_once_with_resource_context(
@@ -144,8 +144,8 @@ async def test_event_is_logged_once_with_resource_context(
             recorder.record(RESOURCE, "Warning", "Lost", "where is it?")
     logged = [(each.levelname, each.getMessage()) for each in caplog.records]
     assert logged == [("INFO", "made it"), ("WARNING", "where is it?")]
-    about = {"kind": "Thing", "namespace": "n", "resource": "t", "reason": "Created"}
-    assert about.items() <= vars(caplog.records[0]).items()
+    context = {"kind": "Thing", "namespace": "n", "resource": "t", "reason": "Created"}
+    assert context.items() <= vars(caplog.records[0]).items()
 
 
 @pytest.mark.parametrize(("cause", "levels"), [("NamespaceTerminating", []), ("Other", ["WARNING"])])

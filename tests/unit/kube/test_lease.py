@@ -12,9 +12,9 @@ from freehold.kube.errors import Unavailable
 from freehold.kube.lease import Lease, LeaseObserver
 from freehold.kube.objects import Object
 from tests.harness.memory import MemoryKube
-from tests.unit.kube.script import Store, client_of
+from tests.unit.kube.script import Store, client_for
 
-pytestmark = pytest.mark.usefixtures("no_waiting")
+pytestmark = pytest.mark.usefixtures("skipped_delays")
 
 DURATION = timedelta(seconds=15)
 
@@ -33,8 +33,8 @@ def store() -> Store:
 
 
 @pytest.fixture
-async def leases(store: Store) -> AsyncIterator[KubeClient]:
-    async with client_of(store.handle) as kube:
+async def store_client(store: Store) -> AsyncIterator[KubeClient]:
+    async with client_for(store.handle) as kube:
         yield kube
 
 
@@ -44,52 +44,54 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-async def mine(leases: KubeClient, clock: Clock) -> Lease:
-    lease = Lease(leases, "ns", "member", "a", DURATION, clock=clock)
+async def own_lease(store_client: KubeClient, clock: Clock) -> Lease:
+    lease = Lease(store_client, "ns", "member", "a", DURATION, clock=clock)
     await lease.renew()
     return lease
 
 
 async def test_expiry_is_measured_from_before_renewal_request(clock: Clock) -> None:
     kube = MemoryKube()
-    kube.before = lambda *_: setattr(clock, "now", clock.now + 4)
-    mine = Lease(kube, "ns", "member", "a", DURATION, clock=clock)
-    await mine.renew()
-    assert mine.expires == clock.now + 11
+    kube.before_request = lambda *_: setattr(clock, "now", clock.now + 4)
+    lease = Lease(kube, "ns", "member", "a", DURATION, clock=clock)
+    await lease.renew()
+    assert lease.expires == clock.now + 11
 
 
-async def test_holder_recreates_deleted_lease(mine: Lease, store: Store) -> None:
+async def test_holder_recreates_deleted_lease(own_lease: Lease, store: Store) -> None:
     store.objects.clear()
-    await mine.renew()
+    await own_lease.renew()
     assert store.objects["member"]["spec"]["holderIdentity"] == "a"
 
 
-async def test_lease_expires_when_observed_unchanged_for_its_duration(mine: Lease, store: Store, clock: Clock) -> None:
-    sightings = LeaseObserver(clock)
+async def test_lease_expires_when_observed_unchanged_for_its_duration(
+    own_lease: Lease, store: Store, clock: Clock
+) -> None:
+    observer = LeaseObserver(clock)
     for _ in range(2):
-        await mine.renew()
-        seen = Object(store.objects["member"])
+        await own_lease.renew()
+        observed = Object(store.objects["member"])
         clock.now += 1000  # Time before the first observation does not count.
-        assert not sightings.expired(seen)
+        assert not observer.expired(observed)
         clock.now += 15
-        assert not sightings.expired(seen)
+        assert not observer.expired(observed)
         clock.now += 0.5
-        assert sightings.expired(seen)
+        assert observer.expired(observed)
 
 
-async def test_renewal_with_lost_response_is_recognized(mine: Lease, store: Store, clock: Clock) -> None:
+async def test_renewal_with_lost_response_is_recognized(own_lease: Lease, store: Store, clock: Clock) -> None:
     store.down = True
     clock.now += 5
     with pytest.raises(Unavailable):
-        await mine.renew()
-    assert mine.expires == clock.now + 10
+        await own_lease.renew()
+    assert own_lease.expires == clock.now + 10
     store.down = False
     store.objects["member"]["metadata"]["resourceVersion"] = "99"
-    await mine.renew()
-    assert mine.expires == clock.now + 15
+    await own_lease.renew()
+    assert own_lease.expires == clock.now + 15
 
 
-async def test_release_deletes_lease(mine: Lease, store: Store, clock: Clock) -> None:
-    await mine.release()
-    assert mine.expires < clock.now
+async def test_release_deletes_lease(own_lease: Lease, store: Store, clock: Clock) -> None:
+    await own_lease.release()
+    assert own_lease.expires < clock.now
     assert not store.objects

@@ -15,7 +15,7 @@ from freehold_devstack.ports import free_ports
 
 
 @pytest.fixture
-def root() -> Iterator[logging.Logger]:
+def root_logger() -> Iterator[logging.Logger]:
     logger = logging.getLogger()
     handlers, level = logger.handlers[:], logger.level
     yield logger
@@ -23,9 +23,9 @@ def root() -> Iterator[logging.Logger]:
     logger.setLevel(level)
 
 
-def written(form: logs.Format) -> str:
+def log_output(log_format: logs.Format) -> str:
     stream = io.StringIO()
-    logs.configure("info", form, stream)
+    logs.configure("info", log_format, stream)
     log = logging.getLogger("test")
     with logs.with_fields(kind="Database", resource="d"):
         log.debug("not kept")
@@ -34,9 +34,9 @@ def written(form: logs.Format) -> str:
     return stream.getvalue()
 
 
-@pytest.mark.usefixtures("root")
+@pytest.mark.usefixtures("root_logger")
 def test_json_records_include_context() -> None:
-    first, second = [json.loads(line) for line in written(logs.Format.JSON).splitlines()]
+    first, second = [json.loads(line) for line in log_output(logs.Format.JSON).splitlines()]
     assert first.pop("time").endswith("Z")
     assert first == {
         "level": "info",
@@ -49,19 +49,19 @@ def test_json_records_include_context() -> None:
     assert "kind" not in second
 
 
-@pytest.mark.usefixtures("root")
+@pytest.mark.usefixtures("root_logger")
 def test_text_records_include_context() -> None:
-    first, second = written(logs.Format.TEXT).splitlines()
+    first, second = log_output(logs.Format.TEXT).splitlines()
     assert first.endswith(" INFO    test: done in 3 s rows=2 kind=Database resource=d")
     assert second.endswith(" test: about nothing")
 
 
 async def test_probes_report_problems_and_metrics_are_served() -> None:
-    wrong = {"ready": "not listed yet: secrets"}
+    problems = {"ready": "not listed yet: secrets"}
     (port,) = free_ports(1)
     async with (
         serve_health(
-            KubeClient.from_environment(), Endpoints(port), alive=lambda: None, ready=lambda: wrong.get("ready")
+            KubeClient.from_environment(), Endpoints(port), alive=lambda: None, ready=lambda: problems.get("ready")
         ),
         aiohttp.ClientSession(f"http://127.0.0.1:{port}") as session,
     ):
@@ -72,7 +72,7 @@ async def test_probes_report_problems_and_metrics_are_served() -> None:
 
         assert await get("/healthz") == (200, "ok\n")
         assert await get("/readyz") == (503, "not listed yet: secrets\n")
-        wrong.clear()
+        problems.clear()
         assert await get("/readyz") == (200, "ok\n")
         status, text = await get("/metrics")
         assert (status, "freehold_kubernetes_requests_total" in text) == (200, True)

@@ -13,12 +13,12 @@ TABLE = Object({"spec": {"columns": [{"name": f"COLUMN_{number}", "type": "NUMBE
 
 
 def test_object_round_trips_and_uses_less_memory_than_its_json() -> None:
-    store, places = CompressedStore(), [("n", str(number)) for number in range(1000)]
+    store, keys = CompressedStore(), [("n", str(number)) for number in range(1000)]
     tracemalloc.start()
     try:
-        store.update(dict.fromkeys(places, TABLE))
-        taken, _ = tracemalloc.get_traced_memory()
+        store.update(dict.fromkeys(keys, TABLE))
+        allocated, _ = tracemalloc.get_traced_memory()
     finally:
         tracemalloc.stop()
-    assert list(store.values()) == [TABLE] * len(places)
-    assert taken / len(places) < len(orjson.dumps(TABLE.raw))
+    assert list(store.values()) == [TABLE] * len(keys)
+    assert allocated / len(keys) < len(orjson.dumps(TABLE.raw))

@@ -17,70 +17,72 @@ from freehold.kube.seats import (
     MAX_REQUESTS_PER_TENANT,
     RequestLimiter,
 )
-from tests.harness.virtual_time import Loop
+from tests.harness.virtual_time import VirtualTimeLoop
 
-MANY = 50
+REQUEST_COUNT = 50
 
 
-class Requests:
+class HangingRequests:
     """Requests that never get a response."""
 
     def __init__(self) -> None:
-        self._seats = RequestLimiter()
+        self._limiter = RequestLimiter()
         self.tasks: list[asyncio.Task[None]] = []
         self.sent = 0
 
-    async def make(self, tenant: str, rank: int = 1, path: ResourceType = SECRETS, *, listing: bool = False) -> int:
+    async def start(
+        self, tenant: str, priority: int = 1, path: ResourceType = SECRETS, *, listing: bool = False
+    ) -> int:
         """Start `REQUEST_COUNT` requests and return how many were admitted."""
 
         async def request() -> None:
-            async with self._seats.acquire(path, listing=listing):
+            async with self._limiter.acquire(path, listing=listing):
                 self.sent += 1
                 await asyncio.Event().wait()
 
         before = self.sent
-        with urgency.use_priority(rank, tenant):
-            self.tasks += [asyncio.create_task(request()) for _ in range(MANY)]
+        with urgency.use_priority(priority, tenant):
+            self.tasks += [asyncio.create_task(request()) for _ in range(REQUEST_COUNT)]
         await asyncio.sleep(0)
         return self.sent - before
 
 
 @pytest.fixture
-async def requests(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Requests]:
+async def requests(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[HangingRequests]:
     monkeypatch.setattr("freehold.kube.seats.MAX_PERMIT_SECONDS", 3600)
-    requests = Requests()
+    requests = HangingRequests()
     yield requests
     for task in requests.tasks:
         task.cancel()
 
 
-async def test_flood_does_not_block_other_tenant_or_priority(requests: Requests) -> None:
-    sent = [await requests.make(*asking) for asking in (("a", 1), ("a", 1), ("b", 1), ("a", 0))]
+async def test_flood_does_not_block_other_tenant_or_priority(requests: HangingRequests) -> None:
+    sent = [await requests.start(*sender) for sender in (("a", 1), ("a", 1), ("b", 1), ("a", 0))]
     assert sent == [MAX_REQUESTS_PER_TENANT, 0, MAX_REQUESTS_PER_TENANT, MAX_REQUESTS_PER_TENANT]
 
 
-async def test_canceled_request_frees_its_seat(requests: Requests) -> None:
-    await requests.make("a")
+async def test_canceled_request_frees_its_seat(requests: HangingRequests) -> None:
+    await requests.start("a")
     requests.tasks[0].cancel()
     await asyncio.wait(requests.tasks[:1])
     assert requests.sent == MAX_REQUESTS_PER_TENANT + 1
 
 
-async def test_lists_of_one_tenant_do_not_block_other_lists_or_its_own_requests(requests: Requests) -> None:
-    for rank in range(5):
-        await requests.make("a", rank, listing=True)
-    assert await requests.make("", listing=True) == MAX_LISTS - MAX_LISTS_PER_TENANT > 0
-    assert await requests.make("a") == MAX_REQUESTS_PER_TENANT
+async def test_lists_of_one_tenant_do_not_block_other_lists_or_its_own_requests(requests: HangingRequests) -> None:
+    for priority in range(5):
+        await requests.start("a", priority, listing=True)
+    assert await requests.start("", listing=True) == MAX_LISTS - MAX_LISTS_PER_TENANT > 0
+    assert await requests.start("a") == MAX_REQUESTS_PER_TENANT
 
 
-async def test_lease_requests_and_requests_without_tenant_are_not_limited(requests: Requests) -> None:
-    assert await requests.make("a", path=LEASES, listing=True) == await requests.make("") == MANY
+async def test_lease_requests_and_requests_without_tenant_are_not_limited(requests: HangingRequests) -> None:
+    assert await requests.start("a", path=LEASES, listing=True) == await requests.start("") == REQUEST_COUNT
 
 
 def test_hanging_request_releases_its_seat_exactly_once() -> None:
-    requests = Requests()
-    with asyncio.Runner(loop_factory=Loop) as runner:
-        runner.run(requests.make("a"))
+    requests = HangingRequests()
+    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+        runner.run(requests.start("a"))
         runner.run(asyncio.sleep(1.2 * MAX_PERMIT_SECONDS))
         requests.tasks[0].cancel()
         runner.run(asyncio.sleep(0.2 * MAX_PERMIT_SECONDS))

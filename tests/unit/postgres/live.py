@@ -8,7 +8,7 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTERS
 from freehold.postgres.objects import ChildOwner
-from tests.harness.memory import copied
+from tests.harness.memory import deep_copy
 
 OWNER = ChildOwner(CLUSTERS, "dbs", "orders", "u-1")
 
@@ -34,34 +34,34 @@ DEFAULTS: Mapping[str, Any] = {
 }
 
 
-def merged(target: Any, patch: Any) -> Any:
+def merge_patch(target: Any, patch: Any) -> Any:
     """Apply a JSON merge patch (RFC 7386)."""
     if not isinstance(patch, Mapping):
-        return copied(patch) if isinstance(patch, list) else patch
+        return deep_copy(patch) if isinstance(patch, list) else patch
     result = dict(target) if isinstance(target, Mapping) else {}
     for key, value in patch.items():
         if value is None:
             result.pop(key, None)
         else:
-            result[key] = merged(result.get(key), value)
+            result[key] = merge_patch(result.get(key), value)
     return result
 
 
-def stored(wanted: Mapping[str, Any], **spec: Any) -> Object:
+def stored_cluster(desired: Mapping[str, Any], **spec: Any) -> Object:
     """Return the Cluster as the API server would store it, with `spec` merged in as a later change."""
-    body = merged(wanted, {"metadata": {"resourceVersion": "7", "uid": "c-1", "generation": 1}})
-    defaults = copied(dict(DEFAULTS))
+    body = merge_patch(desired, {"metadata": {"resourceVersion": "7", "uid": "c-1", "generation": 1}})
+    defaults = deep_copy(dict(DEFAULTS))
     if "backup" in body["spec"]:
         defaults["backup"] = {"volumeSnapshot": {"onlineConfiguration": {"waitForArchive": True}}}
     if "walStorage" in body["spec"]:
         defaults["walStorage"] = {"resizeInUseVolumes": True}
-    created = merged(defaults, body["spec"])
+    created = merge_patch(defaults, body["spec"])
     queries = [*defaults["monitoring"]["customQueriesConfigMap"]]
     queries += body["spec"].get("monitoring", {}).get("customQueriesConfigMap", [])
     created["monitoring"]["customQueriesConfigMap"] = queries
-    return Object({**body, "spec": merged(created, spec)})
+    return Object({**body, "spec": merge_patch(created, spec)})
 
 
 def patched(live: Object, patch: Mapping[str, Any]) -> Object:
     """Return the object with a merge patch applied."""
-    return Object(merged(live.raw, patch))
+    return Object(merge_patch(live.raw, patch))

@@ -42,18 +42,18 @@ FULL: dict[str, Any] = {
 }
 
 
-def class_of(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None) -> PostgresClusterClassSpec:
+def class_spec(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None) -> PostgresClusterClassSpec:
     """Return a class that configures poolers and both backup methods without enabling them."""
     cnpg = {"connectionPooler": {}, "backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}, **(cnpg or {})}
     manifest = {"provisioner": "postgresql.cnpg.io", "config": config or {}, "cnpg": cnpg}
     return PostgresClusterClassSpec.model_validate(manifest)
 
 
-def cluster_of(**spec: Any) -> PostgresClusterSpec:
+def cluster_spec(**spec: Any) -> PostgresClusterSpec:
     """Return a cluster spec of the class `standard`."""
     return PostgresClusterSpec.model_validate({"class": "standard", **spec})
 
 
 def effective(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None, **spec: Any) -> EffectiveSpec:
     """Return the effective settings of a cluster merged with its class."""
-    return merge_with_class(class_of(config, cnpg), cluster_of(**spec))
+    return merge_with_class(class_spec(config, cnpg), cluster_spec(**spec))

@@ -11,13 +11,13 @@ from freehold.kube.objects import Object
 from freehold.postgres import cnpg_cluster
 from freehold.postgres.normal_form import build_merge_patch
 from freehold.postgres.versions import UpgradeBlocker
-from tests.unit.postgres.live import OWNER, merged, patched, stored
+from tests.unit.postgres.live import OWNER, merge_patch, patched, stored_cluster
 from tests.unit.postgres.specs import FULL, FULL_CLASS, FULL_CNPG, effective
 
 SECRET = "orders-secret"
 
 
-def wanted(live: Object | None = None, **spec: Any) -> dict[str, Any]:
+def minimal(live: Object | None = None, **spec: Any) -> dict[str, Any]:
     """Return the desired Cluster for a minimal PostgresCluster."""
     return cnpg_cluster.build_cluster(effective({"postgresVersion": "17"}, **spec), OWNER, SECRET, live)
 
@@ -31,14 +31,14 @@ def spec_of(patch: Mapping[str, Any] | None) -> Any:
     return (patch or {}).get("spec")
 
 
-def difference(wish: Mapping[str, Any], live: Object) -> Any:
-    return spec_of(build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wish, live))
+def spec_patch(desired: Mapping[str, Any], live: Object) -> Any:
+    return spec_of(build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, desired, live))
 
 
 def test_minimal_cluster_sets_only_required_fields() -> None:
-    made = wanted()
-    assert made["metadata"]["ownerReferences"][0]["uid"] == "u-1"
-    assert made["spec"] == {
+    desired = minimal()
+    assert desired["metadata"]["ownerReferences"][0]["uid"] == "u-1"
+    assert desired["spec"] == {
         "imageName": "ghcr.io/cloudnative-pg/postgresql:17",
         "instances": 1,
         "primaryUpdateMethod": "restart",
@@ -79,12 +79,12 @@ def test_full_cluster_maps_every_setting() -> None:
 
 def test_parameters_are_left_to_separate_field_manager() -> None:
     assert "parameters" not in full()["spec"]["postgresql"]
-    assert difference(full(), stored(full(), postgresql={"parameters": {"work_mem": "1MB"}})) is None
+    assert spec_patch(full(), stored_cluster(full(), postgresql={"parameters": {"work_mem": "1MB"}})) is None
 
 
-@pytest.mark.parametrize("made", [wanted(), full()], ids=["small", "full"])
-def test_server_defaults_are_not_drift(made: dict[str, Any]) -> None:
-    assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, made, stored(made)) is None
+@pytest.mark.parametrize("desired", [minimal(), full()], ids=["small", "full"])
+def test_server_defaults_are_not_drift(desired: dict[str, Any]) -> None:
+    assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, desired, stored_cluster(desired)) is None
 
 
 CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
@@ -120,8 +120,8 @@ CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
 @pytest.mark.parametrize("case", CHANGED)
 def test_patch_contains_only_changed_fields(case: str) -> None:
     spec, patch = CHANGED[case]
-    live = stored(full())
-    assert difference(full(**spec), live) == patch
+    live = stored_cluster(full())
+    assert spec_patch(full(**spec), live) == patch
     after = patched(live, build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**spec), live) or {})
     assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**spec), after) is None
 
@@ -130,7 +130,7 @@ def test_one_patch_converges_between_any_two_specs() -> None:
     # Volumes cannot shrink, so the storage case is excluded.
     specs = [spec for spec, _ in CHANGED.values() if "storage" not in spec]
     for before in specs:
-        live = stored(full(**before))
+        live = stored_cluster(full(**before))
         for after in specs:
             patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**after), live)
             assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**after), patched(live, patch or {})) is None
@@ -155,7 +155,7 @@ EDITED: Mapping[str, tuple[dict[str, Any], Any]] = {
 @pytest.mark.parametrize("case", EDITED)
 def test_external_edits_are_reverted(case: str) -> None:
     edit, patch = EDITED[case]
-    assert difference(full(), stored(full(), **edit)) == patch
+    assert spec_patch(full(), stored_cluster(full(), **edit)) == patch
 
 
 FOREIGN: Mapping[str, dict[str, Any]] = {
@@ -175,83 +175,88 @@ FOREIGN: Mapping[str, dict[str, Any]] = {
 
 @pytest.mark.parametrize("case", FOREIGN)
 def test_unmanaged_fields_are_ignored_and_preserved(case: str) -> None:
-    live = stored(full(), **FOREIGN[case])
-    assert difference(full(), live) is None
+    live = stored_cluster(full(), **FOREIGN[case])
+    assert spec_patch(full(), live) is None
     after = patched(live, build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(instances=5, pgHBA=[]), live) or {})
-    assert after.spec == merged(live.spec, {"instances": 5, "postgresql": {"pg_hba": None}})
+    assert after.spec == merge_patch(live.spec, {"instances": 5, "postgresql": {"pg_hba": None}})
 
 
 def test_backup_plugin_is_added_and_removed_without_affecting_other_plugins() -> None:
-    live = stored(wanted(), plugins=[{"name": "theirs"}])
+    live = stored_cluster(minimal(), plugins=[{"name": "theirs"}])
     with_backups = full()
-    added = difference(with_backups, live)["plugins"]
+    added = spec_patch(with_backups, live)["plugins"]
     assert [each["name"] for each in added] == ["theirs", "barman-cloud.cloudnative-pg.io"]
-    live = stored(with_backups, plugins=added)
-    assert difference(full(backup={"enabled": False}), live)["plugins"] == [{"name": "theirs"}]
+    live = stored_cluster(with_backups, plugins=added)
+    assert spec_patch(full(backup={"enabled": False}), live)["plugins"] == [{"name": "theirs"}]
 
 
 def test_patch_has_resource_version_precondition() -> None:
-    patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(instances=2), stored(wanted()))
+    patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, minimal(instances=2), stored_cluster(minimal()))
     assert patch == {"spec": {"instances": 2}, "metadata": {"resourceVersion": "7"}}
 
 
 def test_hibernation_is_controlled_by_annotation() -> None:
-    asleep = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(hibernated=True), stored(wanted()))
-    assert asleep is not None
-    assert asleep["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
-    awake = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(), stored(wanted(hibernated=True)))
-    assert awake is not None
-    assert awake["metadata"]["annotations"] == {"cnpg.io/hibernation": None}
+    hibernate_patch = build_merge_patch(
+        cnpg_cluster.CLUSTER_FIELDS, minimal(hibernated=True), stored_cluster(minimal())
+    )
+    assert hibernate_patch is not None
+    assert hibernate_patch["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
+    resume_patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, minimal(), stored_cluster(minimal(hibernated=True)))
+    assert resume_patch is not None
+    assert resume_patch["metadata"]["annotations"] == {"cnpg.io/hibernation": None}
 
 
 def test_volume_larger_than_spec_is_reported_and_not_changed() -> None:
-    live = stored(wanted(), storage={"size": "80Gi"}, walStorage={"size": "5Gi", "storageClass": "fast"})
-    assert difference(wanted(), live) is None
-    told = cnpg_cluster.volume_shrink_errors(wanted(), live)
-    assert [each.split(": ")[0] for each in told] == ["spec.storage", "spec.walStorage"]
-    assert cnpg_cluster.volume_shrink_errors(wanted(), stored(wanted())) == ()
+    live = stored_cluster(minimal(), storage={"size": "80Gi"}, walStorage={"size": "5Gi", "storageClass": "fast"})
+    assert spec_patch(minimal(), live) is None
+    warnings = cnpg_cluster.volume_shrink_errors(minimal(), live)
+    assert [each.split(": ")[0] for each in warnings] == ["spec.storage", "spec.walStorage"]
+    assert cnpg_cluster.volume_shrink_errors(minimal(), stored_cluster(minimal())) == ()
 
 
 def test_empty_values_dropped_by_operator_are_not_drift() -> None:
     tolerations = [{"key": "db", "operator": "Equal", "value": ""}]
     spread = [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "matchLabelKeys": []}]
     cnpg = {"affinity": {"tolerations": tolerations}, "topologySpreadConstraints": spread}
-    made = cnpg_cluster.build_cluster(effective({}, cnpg), OWNER, SECRET)
-    kept = {"affinity": {"tolerations": [{"key": "db", "operator": "Equal"}]}}
+    desired = cnpg_cluster.build_cluster(effective({}, cnpg), OWNER, SECRET)
+    normalized = {"affinity": {"tolerations": [{"key": "db", "operator": "Equal"}]}}
     assert (
-        difference(made, stored(made, **kept, topologySpreadConstraints=[{**spread[0], "matchLabelKeys": None}]))
+        spec_patch(
+            desired,
+            stored_cluster(desired, **normalized, topologySpreadConstraints=[{**spread[0], "matchLabelKeys": None}]),
+        )
         is None
     )
 
 
 def test_wal_volume_can_be_added() -> None:
-    assert difference(wanted(walStorage="5Gi"), stored(wanted())) == {"walStorage": {"size": "5Gi"}}
+    assert spec_patch(minimal(walStorage="5Gi"), stored_cluster(minimal())) == {"walStorage": {"size": "5Gi"}}
 
 
 def test_declared_image_digest_is_compared() -> None:
     pinned: dict[str, Any] = {"postgresImage": "r/postgres:17.6@sha256:" + "a" * 64}
-    assert difference(wanted(**pinned), stored(wanted(**pinned))) is None
+    assert spec_patch(minimal(**pinned), stored_cluster(minimal(**pinned))) is None
     other: dict[str, Any] = {"postgresImage": "r/postgres:17.6@sha256:" + "b" * 64}
-    assert difference(wanted(**other), stored(wanted(**pinned))) == {"imageName": other["postgresImage"]}
+    assert spec_patch(minimal(**other), stored_cluster(minimal(**pinned))) == {"imageName": other["postgresImage"]}
 
 
 def test_digest_added_to_tag_externally_is_ignored() -> None:
     image = "ghcr.io/cloudnative-pg/postgresql:17"
-    assert difference(wanted(), stored(wanted(), imageName=f"{image}@sha256:{'a' * 64}")) is None
-    assert difference(wanted(), stored(wanted(), imageName=f"{image}.6")) == {"imageName": image}
+    assert spec_patch(minimal(), stored_cluster(minimal(), imageName=f"{image}@sha256:{'a' * 64}")) is None
+    assert spec_patch(minimal(), stored_cluster(minimal(), imageName=f"{image}.6")) == {"imageName": image}
 
 
 def test_held_major_upgrade_does_not_block_other_changes() -> None:
-    live = stored(wanted())
+    live = stored_cluster(minimal())
     live = Object({**live.raw, "status": {"pgDataImageInfo": {"majorVersion": 17}}})
     spec: dict[str, Any] = {"postgresVersion": "18", "instances": 3}
     change = cnpg_cluster.pending_upgrade(effective({"postgresVersion": "17"}, **spec), live)
     assert change is not None
     assert change.blocker is UpgradeBlocker.NOT_ALLOWED
-    assert difference(wanted(live, **spec), live) == {"instances": 3}
+    assert spec_patch(minimal(live, **spec), live) == {"instances": 3}
     allowed = {**spec, "postgresMajorUpgradeConfig": {"allow": True}}
     patch = {"instances": 3, "imageName": "ghcr.io/cloudnative-pg/postgresql:18"}
-    assert difference(wanted(live, **allowed), live) == patch
+    assert spec_patch(minimal(live, **allowed), live) == patch
 
 
 SOURCES: Mapping[str, tuple[dict[str, Any], dict[str, Any], list[dict[str, Any]] | None]] = {
@@ -283,14 +288,14 @@ SOURCES: Mapping[str, tuple[dict[str, Any], dict[str, Any], list[dict[str, Any]]
 @pytest.mark.parametrize("case", SOURCES)
 def test_restored_cluster_has_no_default_app_database_role_or_secret(case: str) -> None:
     source, recovery, clusters = SOURCES[case]
-    spec = wanted(bootstrapFrom=source)["spec"]
+    spec = minimal(bootstrapFrom=source)["spec"]
     application = {"database": "postgres", "owner": "postgres", "secret": {"name": SECRET}}
     assert spec["bootstrap"] == {"recovery": {**application, **recovery}}
     assert spec.get("externalClusters") == clusters
 
 
 @pytest.mark.parametrize(
-    ("target", "written"),
+    ("target", "expected"),
     [
         ({"type": "lsn", "value": "0/3000060", "exclusive": True}, {"targetLSN": "0/3000060", "exclusive": True}),
         ({"type": "xid", "value": "7"}, {"targetXID": "7"}),
@@ -298,14 +303,14 @@ def test_restored_cluster_has_no_default_app_database_role_or_secret(case: str) 
         ({"type": "immediate"}, {"targetImmediate": True}),
     ],
 )
-def test_recovery_target_is_mapped(target: dict[str, Any], written: dict[str, Any]) -> None:
+def test_recovery_target_is_mapped(target: dict[str, Any], expected: dict[str, Any]) -> None:
     snapshot = {"storage": "data", "walArchive": {"serverName": "old"}}
-    spec = wanted(bootstrapFrom={"volumeSnapshot": snapshot, "recoveryTarget": target})["spec"]
-    assert spec["bootstrap"]["recovery"]["recoveryTarget"] == written
+    spec = minimal(bootstrapFrom={"volumeSnapshot": snapshot, "recoveryTarget": target})["spec"]
+    assert spec["bootstrap"]["recovery"]["recoveryTarget"] == expected
 
 
 def test_clone_uses_replication_certificate_of_source() -> None:
-    spec = wanted(bootstrapFrom={"cluster": {"name": "old"}})["spec"]
+    spec = minimal(bootstrapFrom={"cluster": {"name": "old"}})["spec"]
     assert spec["bootstrap"]["pg_basebackup"] == {
         "source": "origin", "database": "postgres", "owner": "postgres", "secret": {"name": SECRET}
     }  # fmt: skip
@@ -325,7 +330,7 @@ def roles(*items: dict[str, Any]) -> dict[str, Any]:
 
 def test_role_schema_defaults_are_not_drift() -> None:
     ours = {"name": "app_rw", "ensure": "present", "login": True, "passwordSecret": {"name": "app-rw"}}
-    live = stored(wanted(), managed={"roles": [{**ours, "connectionLimit": -1, "inherit": True}]})
+    live = stored_cluster(minimal(), managed={"roles": [{**ours, "connectionLimit": -1, "inherit": True}]})
     assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles(ours), live) is None
     patch = build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles({**ours, "ensure": "absent"}), live)
     assert patch == {
@@ -335,5 +340,5 @@ def test_role_schema_defaults_are_not_drift() -> None:
 
 
 def test_role_order_is_ignored() -> None:
-    live = stored(wanted(), managed={"roles": [{"name": "b"}, {"name": "a"}]})
+    live = stored_cluster(minimal(), managed={"roles": [{"name": "b"}, {"name": "a"}]})
     assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles({"name": "a"}, {"name": "b"}), live) is None

@@ -14,7 +14,7 @@ from freehold.postgres.names import DatabaseNames
 from freehold.postgres.normal_form import build_merge_patch
 from freehold.postgres.objects import ChildOwner
 from freehold.postgres.placing import OWNER_UID_LABEL
-from tests.unit.postgres.live import merged, patched
+from tests.unit.postgres.live import merge_patch, patched
 
 OWNER = ChildOwner(DATABASES, "dbs", "orders-app", "d-1")
 
@@ -23,30 +23,30 @@ def entry(**fields: Any) -> DatabaseDefinition:
     return DatabaseDefinition.model_validate({"name": "kv", **fields})
 
 
-def wanted(
+def desired_database(
     declared: DatabaseDefinition, live: Object | None = None, *, granted: bool = True, cluster_namespace: str = "dbs"
 ) -> dict[str, Any]:
     names = DatabaseNames("dbs", "orders-app", "kv", cluster_namespace)
     return build_database(declared, names, "orders", OWNER, live, granted=granted)
 
 
-def stored(declared: DatabaseDefinition, **spec: Any) -> Object:
+def stored_database(declared: DatabaseDefinition, **spec: Any) -> Object:
     """Return the Database as the API server would store it, with `spec` merged in as a later change."""
-    body = merged(wanted(declared), {"metadata": {"resourceVersion": "7", "generation": 2}})
-    return Object({**body, "spec": merged(body["spec"], spec)})
+    body = merge_patch(desired_database(declared), {"metadata": {"resourceVersion": "7", "generation": 2}})
+    return Object({**body, "spec": merge_patch(body["spec"], spec)})
 
 
-def change(declared: DatabaseDefinition, live: Object) -> dict[str, Any] | None:
-    return build_merge_patch(DATABASE_FIELDS, wanted(declared, live), live)
+def patch_for(declared: DatabaseDefinition, live: Object) -> dict[str, Any] | None:
+    return build_merge_patch(DATABASE_FIELDS, desired_database(declared, live), live)
 
 
-def done(live: Object, **status: Any) -> Object:
+def with_applied_status(live: Object, **status: Any) -> Object:
     return Object({**live.raw, "status": {"applied": True, "observedGeneration": live.generation, **status}})
 
 
 def test_desired_database_has_owner_and_reclaim_policy() -> None:
-    found = wanted(entry(encoding="UTF8", localeCType="C", connectionLimit=5, deletionPolicy="Retain"))
-    assert found["spec"] == {
+    result = desired_database(entry(encoding="UTF8", localeCType="C", connectionLimit=5, deletionPolicy="Retain"))
+    assert result["spec"] == {
         "cluster": {"name": "orders"},
         "name": "kv",
         "owner": "kv_admin",
@@ -57,11 +57,11 @@ def test_desired_database_has_owner_and_reclaim_policy() -> None:
         "localeCType": "C",
         "connectionLimit": 5,
     }
-    assert found["metadata"]["ownerReferences"][0]["uid"] == "d-1"
+    assert result["metadata"]["ownerReferences"][0]["uid"] == "d-1"
 
 
 def test_owner_is_recorded_in_label_across_namespaces() -> None:
-    metadata = wanted(entry(), cluster_namespace="pg")["metadata"]
+    metadata = desired_database(entry(), cluster_namespace="pg")["metadata"]
     assert (metadata["namespace"], metadata["labels"][OWNER_UID_LABEL]) == ("pg", "d-1")
     assert "ownerReferences" not in metadata
 
@@ -76,11 +76,11 @@ def test_owner_is_recorded_in_label_across_namespaces() -> None:
     ],
 )
 def test_no_patch_without_drift(declared: DatabaseDefinition) -> None:
-    assert change(declared, stored(declared)) is None
+    assert patch_for(declared, stored_database(declared)) is None
 
 
 def test_undeclared_setting_is_omitted() -> None:
-    assert "isTemplate" not in wanted(entry())["spec"]
+    assert "isTemplate" not in desired_database(entry())["spec"]
 
 
 @pytest.mark.parametrize(
@@ -93,66 +93,70 @@ def test_undeclared_setting_is_omitted() -> None:
     ],
 )
 def test_removed_setting_is_reset_to_postgresql_default(field: str, value: Any, default: Any) -> None:
-    live = stored(entry(**{field: value}))
-    patch = change(entry(), live)
+    live = stored_database(entry(**{field: value}))
+    patch = patch_for(entry(), live)
     assert patch is not None
     assert patch["spec"] == {field: default}
-    assert change(entry(), patched(live, patch)) is None
+    assert patch_for(entry(), patched(live, patch)) is None
 
 
 def test_patch_contains_only_changed_fields_and_resource_version() -> None:
-    live = stored(entry(), owner="stranger")
-    assert change(entry(), live) == {"metadata": {"resourceVersion": "7"}, "spec": {"owner": "kv_admin"}}
+    live = stored_database(entry(), owner="stranger")
+    assert patch_for(entry(), live) == {"metadata": {"resourceVersion": "7"}, "spec": {"owner": "kv_admin"}}
 
 
 def test_removed_extension_is_dropped_and_then_unlisted() -> None:
-    live = stored(entry(extensions=["pgcrypto", "pg_trgm"]))
-    patch = change(entry(extensions=["pg_trgm"]), live)
+    live = stored_database(entry(extensions=["pgcrypto", "pg_trgm"]))
+    patch = patch_for(entry(extensions=["pg_trgm"]), live)
     assert patch is not None
     assert patch["spec"]["extensions"] == [
         {"name": "pg_trgm", "ensure": "present"},
         {"name": "pgcrypto", "ensure": "absent"},
     ]
     dropping = patched(live, patch)
-    assert change(entry(extensions=["pg_trgm"]), dropping) is None
-    gone = done(dropping, extensions=[{"name": "pgcrypto", "applied": True}])
-    forgotten = change(entry(extensions=["pg_trgm"]), gone)
-    assert forgotten is not None
-    assert forgotten["spec"]["extensions"] == [{"name": "pg_trgm", "ensure": "present"}]
-    assert change(entry(extensions=["pg_trgm"]), patched(gone, forgotten)) is None
+    assert patch_for(entry(extensions=["pg_trgm"]), dropping) is None
+    dropped = with_applied_status(dropping, extensions=[{"name": "pgcrypto", "applied": True}])
+    unlist_patch = patch_for(entry(extensions=["pg_trgm"]), dropped)
+    assert unlist_patch is not None
+    assert unlist_patch["spec"]["extensions"] == [{"name": "pg_trgm", "ensure": "present"}]
+    assert patch_for(entry(extensions=["pg_trgm"]), patched(dropped, unlist_patch)) is None
 
 
 def test_extension_is_not_unlisted_based_on_stale_status() -> None:
-    live = stored(entry(extensions=["pgcrypto"]))
-    patch = change(entry(), live)
+    live = stored_database(entry(extensions=["pgcrypto"]))
+    patch = patch_for(entry(), live)
     assert patch is not None
-    said = done(patched(live, patch), extensions=[{"name": "pgcrypto", "applied": True}], observedGeneration=1)
-    assert change(entry(), said) is None
+    stale = with_applied_status(
+        patched(live, patch), extensions=[{"name": "pgcrypto", "applied": True}], observedGeneration=1
+    )
+    assert patch_for(entry(), stale) is None
 
 
 def test_foreign_extension_is_not_dropped_or_changed() -> None:
-    theirs = {"name": "vector", "ensure": "present", "version": "0.8"}
-    live = stored(entry(extensions=["pgcrypto"]), extensions=[theirs, {"name": "pgcrypto", "ensure": "present"}])
-    found = wanted(entry(), live)["spec"]["extensions"]
-    assert theirs in found
-    assert {"name": "pgcrypto", "ensure": "absent"} in found
+    foreign = {"name": "vector", "ensure": "present", "version": "0.8"}
+    live = stored_database(
+        entry(extensions=["pgcrypto"]), extensions=[foreign, {"name": "pgcrypto", "ensure": "present"}]
+    )
+    result = desired_database(entry(), live)["spec"]["extensions"]
+    assert foreign in result
+    assert {"name": "pgcrypto", "ensure": "absent"} in result
 
 
 def test_removed_schema_is_unlisted_but_not_dropped() -> None:
-    live = stored(entry(schemas=["audit", "app"]))
-    patch = change(entry(schemas=["app"]), live)
+    live = stored_database(entry(schemas=["audit", "app"]))
+    patch = patch_for(entry(schemas=["app"]), live)
     assert patch is not None
     assert patch["spec"] == {"schemas": [{"name": "app", "ensure": "present", "owner": "kv_admin"}]}
 
 
 def test_managed_extensions_are_recorded_in_annotation() -> None:
-    assert wanted(entry(extensions=["b", "a"]))["metadata"]["annotations"] == {EXTENSIONS_ANNOTATION: "a,b"}
+    assert desired_database(entry(extensions=["b", "a"]))["metadata"]["annotations"] == {EXTENSIONS_ANNOTATION: "a,b"}
 
 
 def test_connections_are_disallowed_only_after_privileges_are_granted() -> None:
     declared = entry(allowConnections=False)
-    assert "allowConnections" not in wanted(declared, granted=False)["spec"]
-    assert wanted(declared)["spec"]["allowConnections"] is False
+    assert "allowConnections" not in desired_database(declared, granted=False)["spec"]
+    assert desired_database(declared)["spec"]["allowConnections"] is False
 
 
 @pytest.mark.parametrize(
@@ -176,9 +180,9 @@ def test_connections_are_disallowed_only_after_privileges_are_granted() -> None:
 def test_database_is_done_when_current_generation_is_applied(
     status: dict[str, Any], *, is_done: bool, message: str
 ) -> None:
-    found = database_progress(Object({**stored(entry()).raw, "status": status}))
-    assert found.done is is_done
-    assert message in found.message
+    result = database_progress(Object({**stored_database(entry()).raw, "status": status}))
+    assert result.done is is_done
+    assert message in result.message
 
 
 def test_missing_database_is_not_done() -> None:

@@ -37,7 +37,7 @@ def test_database_and_each_role_are_claimed() -> None:
 
 
 @pytest.mark.parametrize(
-    ("database", "places"),
+    ("database", "paths"),
     [
         ({"name": "pg"}, ["adminRoleName", "rwRoleName"]),
         ({"name": "cnpg", "readOnlyRole": True}, ["adminRoleName", "rwRoleName", "roRoleName"]),
@@ -52,9 +52,9 @@ def test_database_and_each_role_are_claimed() -> None:
         ({"name": "template2", "adminRoleName": "PG_admin"}, []),
     ],
 )
-def test_reserved_names_are_rejected(database: dict[str, Any], places: list[str]) -> None:
-    found = DATABASE.validate(spec_of(database))
-    assert [each.split(":")[0] for each in found] == [f"spec.databases[0].{place}" for place in places]
+def test_reserved_names_are_rejected(database: dict[str, Any], paths: list[str]) -> None:
+    errors = DATABASE.validate(spec_of(database))
+    assert [each.split(":")[0] for each in errors] == [f"spec.databases[0].{path}" for path in paths]
 
 
 @pytest.mark.parametrize(
@@ -66,8 +66,8 @@ def test_reserved_names_are_rejected(database: dict[str, Any], places: list[str]
     ],
 )
 def test_duplicate_role_name_is_rejected(databases: list[dict[str, Any]]) -> None:
-    (fault,) = DATABASE.validate(spec_of(*databases))
-    assert "too: name another role" in fault
+    (error,) = DATABASE.validate(spec_of(*databases))
+    assert "too: name another role" in error
 
 
 def test_two_extensions_in_one_item_are_rejected() -> None:

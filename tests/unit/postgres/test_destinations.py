@@ -21,7 +21,7 @@ from freehold.postgres.objects import ChildOwner
 from freehold.postgres.wanted import desired_cluster_objects, desired_database
 from tests.unit.postgres.specs import STORE
 
-OURS = {
+UNMAPPED_FIELDS = {
     *(("PostgresClusterClass", field) for field in ("provisioner", "tls")),
     *(
         ("PostgresCluster", field)
@@ -116,7 +116,7 @@ VALUES: Mapping[str, Mapping[str, Any]] = {
 CASES = [(kind, path) for kind, values in VALUES.items() for path in values]
 
 
-def _put(spec: Mapping[str, Any], path: str, value: Any) -> dict[str, Any]:
+def _with_field(spec: Mapping[str, Any], path: str, value: Any) -> dict[str, Any]:
     changed = deepcopy(dict(spec))
     node = changed
     *steps, last = path.split(".")
@@ -129,14 +129,20 @@ def _put(spec: Mapping[str, Any], path: str, value: Any) -> dict[str, Any]:
 def _objects(kind: str, path: str, value: Any) -> list[Mapping[str, Any]]:
     """Return the desired objects for the base spec with one field set. An empty path leaves the spec unchanged."""
     if kind == DATABASES.kind:
-        entry = _put(ENTRY, path.removeprefix("databases[]."), value) if path.startswith("databases") else dict(ENTRY)
+        entry = (
+            _with_field(ENTRY, path.removeprefix("databases[]."), value)
+            if path.startswith("databases")
+            else dict(ENTRY)
+        )
         reference = value if path == "clusterRef" else {"name": "orders"}
         declared = PostgresDatabaseSpec.model_validate({"clusterRef": reference, "databases": [entry]})
         owner = ChildOwner(DATABASES, "a", "app", "1")
         names = DatabaseNames("a", "app", "app", "a")
         return [desired_database(declared.databases[0], names, declared.cluster_ref.name, owner, None).body]
-    class_ = _put(CLASS, path, value) if path and kind == CLUSTER_CLASSES.kind else CLASS
-    cluster = _put({"class": "standard"}, path, value) if path and kind == CLUSTERS.kind else {"class": "standard"}
+    class_ = _with_field(CLASS, path, value) if path and kind == CLUSTER_CLASSES.kind else CLASS
+    cluster = (
+        _with_field({"class": "standard"}, path, value) if path and kind == CLUSTERS.kind else {"class": "standard"}
+    )
     spec = PostgresClusterSpec.model_validate(cluster)
     effective = merge_with_class(PostgresClusterClassSpec.model_validate(class_), spec)
     config = spec.password_config
@@ -146,23 +152,23 @@ def _objects(kind: str, path: str, value: Any) -> list[Mapping[str, Any]]:
     ]
 
 
-def _found(objects: list[Mapping[str, Any]], kind: str, path: str) -> list[Any]:
+def _values_at(objects: list[Mapping[str, Any]], kind: str, path: str) -> list[Any]:
     """Return the value at the path in each object of the kind."""
-    found: list[Any] = []
-    for each in objects:
-        if each["kind"] == kind:
-            node: Any = each
+    values: list[Any] = []
+    for obj in objects:
+        if obj["kind"] == kind:
+            node: Any = obj
             for step in path.split(".") if path else ():
                 node = (node or {}).get(step)
-            found.append(node)
-    return found
+            values.append(node)
+    return values
 
 
 @pytest.mark.parametrize(("kind", "path"), CASES)
 def test_field_maps_to_documented_destination(kind: str, path: str) -> None:
-    place = DESTINATIONS[kind][path]
+    destination = DESTINATIONS[kind][path]
     plain, changed = _objects(kind, "", None), _objects(kind, path, VALUES[kind][path])
-    assert _found(changed, *place) != _found(plain, *place)
+    assert _values_at(changed, *destination) != _values_at(plain, *destination)
 
 
 def _leaves(path: str, node: Mapping[str, Any]) -> Iterator[str]:
@@ -173,16 +179,20 @@ def _leaves(path: str, node: Mapping[str, Any]) -> Iterator[str]:
         yield from _leaves(f"{path}[].{name}" if "items" in node else f"{path}.{name}".lstrip("."), child)
 
 
-def _within(leaf: str, place: str) -> bool:
-    return leaf == place or leaf.startswith((f"{place}.", f"{place}["))
+def _is_within(leaf: str, destination: str) -> bool:
+    return leaf == destination or leaf.startswith((f"{destination}.", f"{destination}["))
 
 
 @pytest.mark.parametrize("kind", DESTINATIONS)
 def test_every_field_has_destination_or_is_listed_as_unmapped(kind: str) -> None:
     leaves = set(_leaves("", structural_schema(CUSTOM_KINDS[kind].resource.spec)))
-    placed = {leaf for leaf in leaves if any(_within(leaf, place) for place in DESTINATIONS[kind])}
+    mapped = {leaf for leaf in leaves if any(_is_within(leaf, destination) for destination in DESTINATIONS[kind])}
     assert {
-        leaf for leaf in leaves - placed if not any(_within(leaf, field) for of, field in OURS if of == kind)
+        leaf
+        for leaf in leaves - mapped
+        if not any(_is_within(leaf, field) for field_kind, field in UNMAPPED_FIELDS if field_kind == kind)
     } == set()
-    assert [place for place in DESTINATIONS[kind] if not any(_within(leaf, place) for leaf in leaves)] == []
-    assert not {field for of, field in OURS if of == kind} & placed
+    assert [
+        destination for destination in DESTINATIONS[kind] if not any(_is_within(leaf, destination) for leaf in leaves)
+    ] == []
+    assert not {field for field_kind, field in UNMAPPED_FIELDS if field_kind == kind} & mapped

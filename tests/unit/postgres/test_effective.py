@@ -9,7 +9,7 @@ import pytest
 
 from freehold.postgres.cluster import allows_namespace
 from freehold.postgres.effective import effective_errors, effective_warnings, update_errors
-from tests.unit.postgres.specs import STORE, cluster_of, effective
+from tests.unit.postgres.specs import STORE, cluster_spec, effective
 
 NAME = "orders"
 
@@ -18,13 +18,13 @@ NIGHTLY = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
 
 
 def test_unset_fields_are_inherited_from_class() -> None:
-    one = effective(
+    merged = effective(
         {"instances": 3, "storage": "1Ti", "postgresqlConfig": {"work_mem": "64MB"}, "pgHBA": ["local all all peer"]}
     )
-    assert (one.instances, one.settings.storage, one.version) == (3, "1Ti", "18")
-    assert one.settings.postgresql_config == {"work_mem": "64MB"}
-    assert one.settings.pg_hba == ["local all all peer"]
-    assert one.image == "ghcr.io/cloudnative-pg/postgresql:18"
+    assert (merged.instances, merged.settings.storage, merged.version) == (3, "1Ti", "18")
+    assert merged.settings.postgresql_config == {"work_mem": "64MB"}
+    assert merged.settings.pg_hba == ["local all all peer"]
+    assert merged.image == "ghcr.io/cloudnative-pg/postgresql:18"
 
 
 def test_empty_list_or_map_overrides_class() -> None:
@@ -33,17 +33,17 @@ def test_empty_list_or_map_overrides_class() -> None:
         "pgHBA": ["local all all peer"],
         "imagePullSecrets": [{"name": "a"}],
     }
-    one = effective(config, postgresqlConfig={}, pgHBA=[], imagePullSecrets=[], resources={})
-    assert one.settings.postgresql_config == {}
-    assert one.settings.pg_hba == []
-    assert one.settings.image_pull_secrets == []
-    assert one.settings.resources is not None
-    assert one.settings.resources.requests is None
+    merged = effective(config, postgresqlConfig={}, pgHBA=[], imagePullSecrets=[], resources={})
+    assert merged.settings.postgresql_config == {}
+    assert merged.settings.pg_hba == []
+    assert merged.settings.image_pull_secrets == []
+    assert merged.settings.resources is not None
+    assert merged.settings.resources.requests is None
 
 
 def test_cluster_parameters_replace_all_class_parameters() -> None:
-    one = effective({"postgresqlConfig": {"work_mem": "64MB"}}, postgresqlConfig={"jit": "off"})
-    assert one.settings.postgresql_config == {"jit": "off"}
+    merged = effective({"postgresqlConfig": {"work_mem": "64MB"}}, postgresqlConfig={"jit": "off"})
+    assert merged.settings.postgresql_config == {"jit": "off"}
 
 
 @pytest.mark.parametrize(
@@ -61,28 +61,28 @@ def test_cluster_parameters_replace_all_class_parameters() -> None:
 def test_pooler_flags_are_merged_individually(
     class_: dict[str, bool], own: dict[str, bool], instances: int, poolers: tuple[str, ...]
 ) -> None:
-    one = effective({"connectionPooler": class_}, connectionPooler=own, instances=instances)
-    assert one.poolers == poolers
-    assert effective_errors(one, NAME) == ()
+    merged = effective({"connectionPooler": class_}, connectionPooler=own, instances=instances)
+    assert merged.poolers == poolers
+    assert effective_errors(merged, NAME) == ()
 
 
 def test_disabled_backups_require_no_schedule() -> None:
-    one = effective({"backup": {"enabled": True}}, {"backup": {}}, backup={"enabled": False})
-    assert (one.backup_enabled, one.archive, one.snapshots) == (False, None, None)
-    assert effective_errors(one, NAME) == ()
+    merged = effective({"backup": {"enabled": True}}, {"backup": {}}, backup={"enabled": False})
+    assert (merged.backup_enabled, merged.archive, merged.snapshots) == (False, None, None)
+    assert effective_errors(merged, NAME) == ()
 
 
 def test_cluster_can_override_backup_schedule() -> None:
-    one = effective(NIGHTLY, backup={"schedule": "0 4 * * SUN"})
-    assert one.settings.backup is not None
-    assert (one.backup_enabled, one.settings.backup.schedule) == (True, "0 4 * * SUN")
+    merged = effective(NIGHTLY, backup={"schedule": "0 4 * * SUN"})
+    assert merged.settings.backup is not None
+    assert (merged.backup_enabled, merged.settings.backup.schedule) == (True, "0 4 * * SUN")
 
 
 def test_cluster_can_disable_synchronous_replication() -> None:
     config = {"instances": 2, "synchronousReplication": {"number": 1}}
-    waiting, free = effective(config), effective(config, synchronousReplication={"number": 0})
-    assert waiting.synchronous is not None
-    assert free.synchronous is None
+    synchronous, asynchronous = effective(config), effective(config, synchronousReplication={"number": 0})
+    assert synchronous.synchronous is not None
+    assert asynchronous.synchronous is None
     assert effective_errors(effective(config, instances=1, synchronousReplication={"number": 0}), NAME) == ()
 
 
@@ -100,22 +100,22 @@ def test_cluster_can_disable_synchronous_replication() -> None:
 def test_allowed_namespaces_control_database_placement(
     allowed: list[str] | None, namespace: str, admitted: bool
 ) -> None:
-    assert allows_namespace(cluster_of(allowedNamespaces=allowed), "dbs", namespace) is admitted
+    assert allows_namespace(cluster_spec(allowedNamespaces=allowed), "dbs", namespace) is admitted
 
 
 def test_cluster_can_override_metrics_flags() -> None:
     monitoring = {"postgresqlMetrics": {"enabled": True}, "connectionPoolerMetrics": {"enabled": True}}
-    one = effective({"monitoring": monitoring, **POOLED}, monitoring={"connectionPoolerMetrics": False})
-    assert (one.postgresql_metrics, one.pooler_metrics) == (True, False)
+    merged = effective({"monitoring": monitoring, **POOLED}, monitoring={"connectionPoolerMetrics": False})
+    assert (merged.postgresql_metrics, merged.pooler_metrics) == (True, False)
 
 
 def test_object_store_is_configured_for_restore_without_archiving() -> None:
-    one = effective(bootstrapFrom={"objectStorage": {"serverName": "old"}})
-    assert one.archive is None
-    assert one.object_store is not None
+    merged = effective(bootstrapFrom={"objectStorage": {"serverName": "old"}})
+    assert merged.archive is None
+    assert merged.object_store is not None
 
 
-FAULTY: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]] = {
+INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]] = {
     "switchover alone": ({}, {"primaryUpdateMethod": "switchover"}, {}, "leaves no standby to switch over to"),
     "older than the class": ({}, {}, {"postgresVersion": "17"}, "17 is older than the class's 18"),
     "an older minor": ({"postgresVersion": "17.4"}, {}, {"postgresVersion": "17.2"}, "older than the class's 17.4"),
@@ -187,22 +187,22 @@ FAULTY: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]]
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("case", FAULTY)
+@pytest.mark.parametrize("case", INVALID_CASES)
 def test_invalid_settings_are_rejected_with_field_and_remedy(case: str) -> None:
-    config, cnpg, spec, why = FAULTY[case]
-    (fault,) = effective_errors(effective(config, cnpg, **spec), NAME)
-    assert why in fault
+    config, cnpg, spec, expected = INVALID_CASES[case]
+    (error,) = effective_errors(effective(config, cnpg, **spec), NAME)
+    assert expected in error
 
 
 def test_name_that_collides_with_poolers_of_other_cluster_is_rejected() -> None:
-    (fault,) = effective_errors(effective(), "orders-pooler")
-    assert "the poolers of a cluster orders" in fault
+    (error,) = effective_errors(effective(), "orders-pooler")
+    assert "the poolers of a cluster orders" in error
 
 
 def test_postgresql_17_is_supported() -> None:
-    for one in (effective({"postgresVersion": "17"}), effective({"postgresVersion": "17"}, postgresVersion="17.6")):
-        assert effective_errors(one, NAME) == ()
-        assert one.image.startswith("ghcr.io/cloudnative-pg/postgresql:17")
+    for merged in (effective({"postgresVersion": "17"}), effective({"postgresVersion": "17"}, postgresVersion="17.6")):
+        assert effective_errors(merged, NAME) == ()
+        assert merged.image.startswith("ghcr.io/cloudnative-pg/postgresql:17")
 
 
 def test_snapshot_with_wal_can_be_restored_with_wal_volume() -> None:
@@ -227,15 +227,15 @@ def test_cluster_can_restore_from_one_archive_and_write_another() -> None:
     ],
 )
 def test_effective_volume_size_cannot_shrink(before: dict[str, Any], after: dict[str, Any], field: str | None) -> None:
-    refused = update_errors(effective(**before), effective(**after))
-    assert [each.split(":")[0] for each in refused] == ([f"spec.{field}"] if field else [])
+    denials = update_errors(effective(**before), effective(**after))
+    assert [each.split(":")[0] for each in denials] == ([f"spec.{field}"] if field else [])
 
 
 def test_likely_mistakes_produce_warnings() -> None:
     snapshots: dict[str, Any] = {"backup": {"volumeSnapshot": {}}}
     spec = {"instances": 2, "synchronousReplication": {"number": 1}, "pgHBA": ["host all all 10.0.0.0/8 trust"]}
-    found = effective_warnings(effective(NIGHTLY, snapshots, **spec))
-    assert [each.split(":")[0] for each in found] == [
+    warnings = effective_warnings(effective(NIGHTLY, snapshots, **spec))
+    assert [each.split(":")[0] for each in warnings] == [
         "spec.synchronousReplication",
         "spec.backup.enabled",
         "spec.pgHBA[0]",

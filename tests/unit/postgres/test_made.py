@@ -17,21 +17,21 @@ from freehold.postgres.credentials import SecretProblem
 from freehold.postgres.names import MAX_NAME_LENGTH, NAME_PATTERN, ClusterNames
 from freehold.postgres.normal_form import Struct, build_merge_patch
 from freehold.postgres.objects import encode_secret_data
-from tests.unit.postgres.live import OWNER, merged, stored
-from tests.unit.postgres.specs import STORE, cluster_of, effective
+from tests.unit.postgres.live import OWNER, merge_patch, stored_cluster
+from tests.unit.postgres.specs import STORE, cluster_spec, effective
 
 NAMES = ClusterNames("dbs", "orders")
 POOLED = {"instances": 2, "connectionPooler": {"enabled": True}}
 NIGHTLY = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
 
 
-def there(wanted: Mapping[str, Any], **spec: Any) -> Object:
+def stored_object(desired: Mapping[str, Any], **spec: Any) -> Object:
     """Return the object as the API server would store it, with `spec` merged in as external additions."""
-    return Object(merged(wanted, {"metadata": {"resourceVersion": "7"}, "spec": spec}))
+    return Object(merge_patch(desired, {"metadata": {"resourceVersion": "7"}, "spec": spec}))
 
 
-def difference(fields: Struct, wanted: Mapping[str, Any], live: Object) -> Any:
-    return (build_merge_patch(fields, wanted, live) or {}).get("spec")
+def spec_patch(fields: Struct, desired: Mapping[str, Any], live: Object) -> Any:
+    return (build_merge_patch(fields, desired, live) or {}).get("spec")
 
 
 def test_poolers_are_created_for_rw_and_ro() -> None:
@@ -46,11 +46,13 @@ def test_poolers_are_created_for_rw_and_ro() -> None:
 
 
 def test_pooler_defaults_are_not_drift() -> None:
-    (wanted, _) = poolers.build_poolers(effective(POOLED), OWNER)
-    live = there(
-        wanted, pgbouncer={"paused": False}, template={"spec": {"containers": [{"name": "pgbouncer", "resources": {}}]}}
+    (desired, _) = poolers.build_poolers(effective(POOLED), OWNER)
+    live = stored_object(
+        desired,
+        pgbouncer={"paused": False},
+        template={"spec": {"containers": [{"name": "pgbouncer", "resources": {}}]}},
     )
-    assert build_merge_patch(poolers.POOLER_FIELDS, wanted, live) is None
+    assert build_merge_patch(poolers.POOLER_FIELDS, desired, live) is None
 
 
 @pytest.mark.parametrize(
@@ -84,8 +86,8 @@ def test_pooler_patch_contains_only_changed_fields(config: Any, cnpg: Any, patch
     (before, _), (after, _) = (
         poolers.build_poolers(effective(POOLED | x, y), OWNER) for x, y in (({}, {}), (config, cnpg))
     )
-    assert difference(poolers.POOLER_FIELDS, after, there(before)) == patch
-    assert build_merge_patch(poolers.POOLER_FIELDS, before, there(after)) is not None
+    assert spec_patch(poolers.POOLER_FIELDS, after, stored_object(before)) == patch
+    assert build_merge_patch(poolers.POOLER_FIELDS, before, stored_object(after)) is not None
 
 
 def test_backups_are_scheduled_for_each_method() -> None:
@@ -104,24 +106,26 @@ def test_backups_are_scheduled_for_each_method() -> None:
 
 
 def test_scheduled_backup_defaults_are_not_drift() -> None:
-    for wanted in backups.build_schedules(effective(NIGHTLY), OWNER):
-        live = there(wanted, suspend=False, immediate=False, onlineConfiguration={"immediateCheckpoint": True})
-        assert build_merge_patch(backups.SCHEDULE_FIELDS, wanted, live) is None
-        assert difference(backups.SCHEDULE_FIELDS, wanted, there(wanted, suspend=True)) == {"suspend": None}
+    for desired in backups.build_schedules(effective(NIGHTLY), OWNER):
+        live = stored_object(desired, suspend=False, immediate=False, onlineConfiguration={"immediateCheckpoint": True})
+        assert build_merge_patch(backups.SCHEDULE_FIELDS, desired, live) is None
+        assert spec_patch(backups.SCHEDULE_FIELDS, desired, stored_object(desired, suspend=True)) == {"suspend": None}
 
 
 def test_object_store_exists_only_for_archiving_or_restore() -> None:
     store = {"backup": {"barmanObjectStore": {**STORE, "endpointURL": "https://s3.x", "retentionPolicy": "30d"}}}
-    made = backups.build_object_store(effective(NIGHTLY, store), OWNER)
-    assert made is not None
-    assert made["spec"]["configuration"] == {
+    desired = backups.build_object_store(effective(NIGHTLY, store), OWNER)
+    assert desired is not None
+    assert desired["spec"]["configuration"] == {
         **STORE,
         "endpointURL": "https://s3.x",
         "destinationPath": "s3://backups/orders/dbs",
     }
-    assert made["spec"]["retentionPolicy"] == "30d"
+    assert desired["spec"]["retentionPolicy"] == "30d"
     assert (
-        build_merge_patch(backups.OBJECT_STORE_FIELDS, made, there(made, instanceSidecarConfiguration={"env": []}))
+        build_merge_patch(
+            backups.OBJECT_STORE_FIELDS, desired, stored_object(desired, instanceSidecarConfiguration={"env": []})
+        )
         is None
     )
     source = {"objectStorage": {"serverName": "old"}}
@@ -133,9 +137,9 @@ def test_object_store_exists_only_for_archiving_or_restore() -> None:
 @pytest.mark.parametrize("namespace", ["one", "another"])
 def test_each_namespace_has_own_path_in_object_store(path: str, namespace: str) -> None:
     store = {"backup": {"barmanObjectStore": {**STORE, "destinationPath": path}}}
-    made = backups.build_object_store(effective(NIGHTLY, store), replace(OWNER, namespace=namespace))
-    assert made is not None
-    assert made["spec"]["configuration"]["destinationPath"] == f"s3://b/p/{namespace}"
+    desired = backups.build_object_store(effective(NIGHTLY, store), replace(OWNER, namespace=namespace))
+    assert desired is not None
+    assert desired["spec"]["configuration"]["destinationPath"] == f"s3://b/p/{namespace}"
 
 
 @pytest.mark.parametrize("name", ["../other/orders", "/other/orders", "a/../../other/orders", ".."])
@@ -145,9 +149,9 @@ def test_server_name_cannot_escape_namespace_path(name: str) -> None:
 
 
 def test_passwords_are_long_and_need_no_escaping() -> None:
-    made = {credentials.generate_password(SystemRandom()) for _ in range(20)}
-    assert len(made) == 20
-    for password in made:
+    passwords = {credentials.generate_password(SystemRandom()) for _ in range(20)}
+    assert len(passwords) == 20
+    for password in passwords:
         assert re.fullmatch("[A-Za-z0-9]{32}", password)
         assert sum(map(str.isdigit, password)) == 8
         assert any(map(str.islower, password))
@@ -155,10 +159,10 @@ def test_passwords_are_long_and_need_no_escaping() -> None:
 
 
 def test_superuser_secret_has_reload_label_and_owner_reference() -> None:
-    made = credentials.build_password_secret(NAMES.superuser_secret, "postgres", "s3cret", OWNER)
-    assert made["data"] == encode_secret_data({"username": "postgres", "password": "s3cret"})
-    assert made["metadata"]["labels"]["cnpg.io/reload"] == "true"
-    assert made["metadata"]["ownerReferences"] == [OWNER.reference]
+    desired = credentials.build_password_secret(NAMES.superuser_secret, "postgres", "s3cret", OWNER)
+    assert desired["data"] == encode_secret_data({"username": "postgres", "password": "s3cret"})
+    assert desired["metadata"]["labels"]["cnpg.io/reload"] == "true"
+    assert desired["metadata"]["ownerReferences"] == [OWNER.reference]
 
 
 @pytest.mark.parametrize(
@@ -172,52 +176,52 @@ def test_superuser_secret_has_reload_label_and_owner_reference() -> None:
 def test_superuser_secret_name_is_stable_unless_external(
     spec: dict[str, Any], published: str | None, name: str
 ) -> None:
-    assert credentials.superuser_secret_name(cluster_of(**spec), published, NAMES) == name
+    assert credentials.superuser_secret_name(cluster_spec(**spec), published, NAMES) == name
 
 
-GOOD = {"username": "postgres", "password": "p"}
+VALID_CREDENTIALS = {"username": "postgres", "password": "p"}
 
 
 @pytest.mark.parametrize(
-    ("data", "label", "flaw"),
+    ("data", "label", "problem"),
     [
         (None, "true", SecretProblem.MISSING),
         ({}, "true", SecretProblem.MISSING_DATA),
         ({"username": "postgres"}, "true", SecretProblem.MISSING_KEYS),
-        ({**GOOD, "password": ""}, "true", SecretProblem.MISSING_KEYS),
-        ({**GOOD, "username": "admin"}, "true", SecretProblem.INVALID_USERNAME),
-        (GOOD, "false", SecretProblem.MISSING_RELOAD_LABEL),
-        (GOOD, "true", None),
+        ({**VALID_CREDENTIALS, "password": ""}, "true", SecretProblem.MISSING_KEYS),
+        ({**VALID_CREDENTIALS, "username": "admin"}, "true", SecretProblem.INVALID_USERNAME),
+        (VALID_CREDENTIALS, "false", SecretProblem.MISSING_RELOAD_LABEL),
+        (VALID_CREDENTIALS, "true", None),
     ],
 )
 def test_secret_problem_is_reported_without_secret_content(
-    data: dict[str, str] | None, label: str, flaw: SecretProblem | None
+    data: dict[str, str] | None, label: str, problem: SecretProblem | None
 ) -> None:
     metadata = {"name": "own", "labels": {"cnpg.io/reload": label}}
-    found = None if data is None else Object({"metadata": metadata, "data": encode_secret_data(data)})
-    unusable = credentials.check_secret("own", found, "postgres")
-    assert (unusable and unusable.problem) == flaw
+    secret = None if data is None else Object({"metadata": metadata, "data": encode_secret_data(data)})
+    unusable = credentials.check_secret("own", secret, "postgres")
+    assert (unusable and unusable.problem) == problem
     assert "admin" not in str(unusable)
 
 
 def test_undecodable_username_is_invalid() -> None:
     metadata = {"name": "own", "labels": {"cnpg.io/reload": "true"}}
-    found = Object({"metadata": metadata, "data": {"username": "/w==", "password": "cA=="}})
-    unusable = credentials.check_secret("own", found, "postgres")
+    secret = Object({"metadata": metadata, "data": {"username": "/w==", "password": "cA=="}})
+    unusable = credentials.check_secret("own", secret, "postgres")
     assert unusable is not None
     assert unusable.problem is SecretProblem.INVALID_USERNAME
 
 
 def _running(ready: int, ca: str | None = "orders-ca") -> Object:
-    live = stored(cnpg_cluster.build_cluster(effective(), OWNER, "s"))
+    live = stored_cluster(cnpg_cluster.build_cluster(effective(), OWNER, "s"))
     certificates = {"certificates": {"serverCASecret": ca}} if ca else {}
     status = {"readyInstances": ready, "readService": "orders-r", "writeService": "orders-rw", **certificates}
     return Object({**live.raw, "status": status})
 
 
 def test_read_only_endpoint_targets_standbys_and_requires_one() -> None:
-    one = effective(POOLED)
-    data = connection.build_cluster_config_map(one, OWNER, "orders-secret", _running(2))["data"]
+    settings = effective(POOLED)
+    data = connection.build_cluster_config_map(settings, OWNER, "orders-secret", _running(2))["data"]
     assert data == {
         "CLUSTER_RW_ENDPOINT": "orders-rw.dbs.svc.cluster.local",
         "CLUSTER_RO_ENDPOINT": "orders-ro.dbs.svc.cluster.local",
@@ -229,20 +233,20 @@ def test_read_only_endpoint_targets_standbys_and_requires_one() -> None:
         "SUPER_USER_SECRET_REF": "orders-secret",
         "SERVER_CA_SECRET_REF": "orders-ca/ca.crt",
     }
-    alone = connection.build_cluster_config_map(one, OWNER, "orders-secret", _running(1, None))["data"]
-    assert (alone["CLUSTER_RO_ENDPOINT"], alone["CLUSTER_POOLER_RO_ENDPOINT"]) == ("", "")
-    assert alone["SERVER_CA_SECRET_REF"] == ""
+    single_instance = connection.build_cluster_config_map(settings, OWNER, "orders-secret", _running(1, None))["data"]
+    assert (single_instance["CLUSTER_RO_ENDPOINT"], single_instance["CLUSTER_POOLER_RO_ENDPOINT"]) == ("", "")
+    assert single_instance["SERVER_CA_SECRET_REF"] == ""
 
 
 def test_edited_config_map_is_corrected() -> None:
-    wanted = connection.build_cluster_config_map(effective(), OWNER, "orders-secret", _running(1))
+    desired = connection.build_cluster_config_map(effective(), OWNER, "orders-secret", _running(1))
     live = Object(
-        merged(wanted, {"metadata": {"resourceVersion": "7"}, "data": {"DEFAULT_CLUSTER_PORT": "1", "X": "y"}})
+        merge_patch(desired, {"metadata": {"resourceVersion": "7"}, "data": {"DEFAULT_CLUSTER_PORT": "1", "X": "y"}})
     )
-    patch = build_merge_patch(connection.CONFIG_MAP_FIELDS, wanted, live)
+    patch = build_merge_patch(connection.CONFIG_MAP_FIELDS, desired, live)
     assert patch is not None
     assert patch["data"] == {"DEFAULT_CLUSTER_PORT": "5432", "X": None}
-    assert "CLUSTER_POOLER_RW_ENDPOINT" not in wanted["data"]
+    assert "CLUSTER_POOLER_RW_ENDPOINT" not in desired["data"]
 
 
 def test_child_names_are_valid_for_longest_cluster_name() -> None:

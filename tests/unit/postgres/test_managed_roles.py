@@ -24,8 +24,8 @@ def owner(name: str, uid: str | None = None) -> RoleOwner:
 
 def claimant(name: str, *intents: RoleIntent | str, age: int = 0, uid: str | None = None) -> RoleRequester:
     """Return a PostgresDatabase that requests roles with its own Secrets. `age` is in days."""
-    asked = [each if isinstance(each, RoleIntent) else wants(name, each) for each in intents]
-    return RoleRequester(owner(name, uid), START - timedelta(days=age), tuple(asked))
+    resolved = [each if isinstance(each, RoleIntent) else wants(name, each) for each in intents]
+    return RoleRequester(owner(name, uid), START - timedelta(days=age), tuple(resolved))
 
 
 def wants(name: str, role: str, *, exists: bool = True, adopts: bool = False) -> RoleIntent:
@@ -57,78 +57,82 @@ def cluster(items: Iterable[Mapping[str, Any]] = (), **roles: Any) -> Object:
     )
 
 
-def owners(found: MergedRoles) -> dict[str, str]:
-    return {role: each.name for role, each in found.owners.items()}
+def owners(result: MergedRoles) -> dict[str, str]:
+    return {role: each.name for role, each in result.owners.items()}
 
 
 A, B = owner("a"), owner("b")
 
 
 def test_requested_role_is_listed_and_owned_by_requester() -> None:
-    found = merge_roles([claimant("a", "x", "w")], RoleState({}))
-    assert found.items == (item("a", "w"), item("a", "x"))
-    assert owners(found) == {"w": "a", "x": "a"}
+    result = merge_roles([claimant("a", "x", "w")], RoleState({}))
+    assert result.items == (item("a", "w"), item("a", "x"))
+    assert owners(result) == {"w": "a", "x": "a"}
 
 
 def test_oldest_requester_wins_regardless_of_order() -> None:
-    asking = [claimant("young", "x"), claimant("old", "x", age=2), claimant("mid", "x", age=1)]
-    results = {str(merge_roles(each, RoleState({}))) for each in permutations(asking)}
+    claimants = [claimant("young", "x"), claimant("old", "x", age=2), claimant("mid", "x", age=1)]
+    results = {str(merge_roles(each, RoleState({}))) for each in permutations(claimants)}
     assert len(results) == 1
-    found = merge_roles(asking, RoleState({}))
-    assert owners(found) == {"x": "old"}
-    assert [(each.claimed_by.name, each.attempted_by.name) for each in found.conflicts] == [
+    result = merge_roles(claimants, RoleState({}))
+    assert owners(result) == {"x": "old"}
+    assert [(each.claimed_by.name, each.attempted_by.name) for each in result.conflicts] == [
         ("old", "mid"),
         ("old", "young"),
     ]
 
 
 def test_smaller_uid_wins_between_requesters_of_same_age() -> None:
-    asking = [claimant("b", "x", uid="1"), claimant("a", "x", uid="2")]
-    assert owners(merge_roles(asking, RoleState({}))) == owners(merge_roles(asking[::-1], RoleState({}))) == {"x": "b"}
+    claimants = [claimant("b", "x", uid="1"), claimant("a", "x", uid="2")]
+    assert (
+        owners(merge_roles(claimants, RoleState({})))
+        == owners(merge_roles(claimants[::-1], RoleState({})))
+        == {"x": "b"}
+    )
 
 
 def test_owner_keeps_role_against_older_resource() -> None:
-    found = merge_roles([claimant("a", "x"), claimant("b", "x", age=9)], RoleState({"x": A}, [item("a", "x")]))
-    assert owners(found) == {"x": "a"}
-    assert found.items == (item("a", "x"),)
+    result = merge_roles([claimant("a", "x"), claimant("b", "x", age=9)], RoleState({"x": A}, [item("a", "x")]))
+    assert owners(result) == {"x": "a"}
+    assert result.items == (item("a", "x"),)
 
 
 def test_recreated_resource_does_not_inherit_roles() -> None:
-    found = merge_roles([claimant("a", "x", uid="a-2")], RoleState({"x": A}, [item("a", "x")]))
-    assert found.owners == {"x": A}
-    assert [each.attempted_by.uid for each in found.conflicts] == ["a-2"]
+    result = merge_roles([claimant("a", "x", uid="a-2")], RoleState({"x": A}, [item("a", "x")]))
+    assert result.owners == {"x": A}
+    assert [each.attempted_by.uid for each in result.conflicts] == ["a-2"]
 
 
-@pytest.mark.parametrize("heard_of", [[], [claimant("b", "y")]], ids=["empty", "partial"])
-def test_owner_missing_from_cache_keeps_roles(heard_of: list[RoleRequester]) -> None:
-    found = merge_roles(heard_of, RoleState({"x": A}, [item("a", "x")]))
-    assert owners(found)["x"] == "a"
-    assert item("a", "x") in found.items
+@pytest.mark.parametrize("cached", [[], [claimant("b", "y")]], ids=["empty", "partial"])
+def test_owner_missing_from_cache_keeps_roles(cached: list[RoleRequester]) -> None:
+    result = merge_roles(cached, RoleState({"x": A}, [item("a", "x")]))
+    assert owners(result)["x"] == "a"
+    assert item("a", "x") in result.items
 
 
 def test_owner_without_intents_yet_keeps_roles() -> None:
-    silent = RoleRequester(A, START, None)
-    found = merge_roles([silent], RoleState({"x": A}, [item("a", "x")]))
-    assert (owners(found), found.items) == ({"x": "a"}, (item("a", "x"),))
+    without_intents = RoleRequester(A, START, None)
+    result = merge_roles([without_intents], RoleState({"x": A}, [item("a", "x")]))
+    assert (owners(result), result.items) == ({"x": "a"}, (item("a", "x"),))
 
 
 def test_roles_of_deleted_resource_are_unlisted_but_not_dropped() -> None:
-    found = merge_roles([], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
-    assert (found.items, found.owners) == ((), {})
+    result = merge_roles([], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
+    assert (result.items, result.owners) == ((), {})
 
 
 def test_role_no_longer_requested_is_released_but_not_dropped() -> None:
-    found = merge_roles([claimant("a", "y")], RoleState({"x": A, "y": A}, [item("a", "x"), item("a", "y")]))
-    assert (found.items, owners(found)) == ((item("a", "y"),), {"y": "a"})
+    result = merge_roles([claimant("a", "y")], RoleState({"x": A, "y": A}, [item("a", "x"), item("a", "y")]))
+    assert (result.items, owners(result)) == ((item("a", "y"),), {"y": "a"})
 
 
 def test_released_role_is_not_taken_over_without_adoption() -> None:
-    asking = claimant("b", "x")
-    found = merge_roles([asking], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
-    assert (found.items, found.owners) == ((), {})
-    assert "adoptionPolicy" in found.rejected["x"]
-    later = merge_roles([asking], RoleState({}, existing={"x"}))
-    assert later.rejected == found.rejected
+    claimants = claimant("b", "x")
+    result = merge_roles([claimants], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
+    assert (result.items, result.owners) == ((), {})
+    assert "adoptionPolicy" in result.rejected["x"]
+    later = merge_roles([claimants], RoleState({}, existing={"x"}))
+    assert later.rejected == result.rejected
 
 
 def test_existing_role_is_taken_over_only_with_adoption() -> None:
@@ -140,32 +144,32 @@ def test_existing_role_is_taken_over_only_with_adoption() -> None:
 
 
 def test_foreign_role_entry_is_preserved() -> None:
-    theirs = {"name": "auditor", "ensure": "present", "superuser": True}
-    found = merge_roles([claimant("a", "auditor", "x")], RoleState({}, [theirs]))
-    assert found.items == (theirs, item("a", "x"))
-    assert "isn't ours" in found.rejected["auditor"]
+    foreign = {"name": "auditor", "ensure": "present", "superuser": True}
+    result = merge_roles([claimant("a", "auditor", "x")], RoleState({}, [foreign]))
+    assert result.items == (foreign, item("a", "x"))
+    assert "isn't ours" in result.rejected["auditor"]
 
 
 def test_lost_status_is_rebuilt_from_role_list() -> None:
-    found = merge_roles(
+    result = merge_roles(
         [claimant("b", "x", age=5), claimant("a", "x")], RoleState({}, [item("a", "x")], existing={"x"})
     )
-    assert owners(found) == {"x": "a"}
+    assert owners(result) == {"x": "a"}
 
 
 def test_drop_continues_after_status_is_lost() -> None:
-    found = merge_roles([claimant("a", drops("a", "x"))], RoleState({}, [item("a", "x")], existing={"x"}))
-    assert (found.items, owners(found)) == ((absent("x"),), {"x": "a"})
+    result = merge_roles([claimant("a", drops("a", "x"))], RoleState({}, [item("a", "x")], existing={"x"}))
+    assert (result.items, owners(result)) == ((absent("x"),), {"x": "a"})
 
 
 def test_only_owner_can_drop_role() -> None:
     assert merge_roles([claimant("b", drops("b", "x"))], RoleState({}, existing={"x"})).items == ()
-    found = merge_roles([claimant("b", drops("b", "x")), claimant("a", "x")], RoleState({"x": A}, [item("a", "x")]))
-    assert (found.items, found.conflicts) == ((item("a", "x"),), ())
+    result = merge_roles([claimant("b", drops("b", "x")), claimant("a", "x")], RoleState({"x": A}, [item("a", "x")]))
+    assert (result.items, result.conflicts) == ((item("a", "x"),), ())
 
 
 @pytest.mark.parametrize(
-    ("listed", "missing", "stays"),
+    ("listed", "missing", "still_listed"),
     [
         ([item("a", "x")], set(), True),
         ([item("a", "x")], {"x"}, True),
@@ -175,57 +179,59 @@ def test_only_owner_can_drop_role() -> None:
         ([], set(), True),
     ],
 )
-def test_role_is_listed_as_absent_until_observed_missing(listed: list[Any], missing: set[str], *, stays: bool) -> None:
-    found = merge_roles([claimant("a", drops("a", "x"))], RoleState({"x": A}, listed, missing=missing))
-    assert found.items == ((absent("x"),) if stays else ())
-    assert owners(found) == ({"x": "a"} if stays else {})
+def test_role_is_listed_as_absent_until_observed_missing(
+    listed: list[Any], missing: set[str], *, still_listed: bool
+) -> None:
+    result = merge_roles([claimant("a", drops("a", "x"))], RoleState({"x": A}, listed, missing=missing))
+    assert result.items == ((absent("x"),) if still_listed else ())
+    assert owners(result) == ({"x": "a"} if still_listed else {})
 
 
 def test_role_moved_between_databases_of_one_resource_is_not_dropped() -> None:
     moving = claimant("a", drops("a", "x"), RoleIntent("x", "a-other-x"))
-    found = merge_roles([moving], RoleState({"x": A}, [item("a", "x")]))
-    assert [each["ensure"] for each in found.items] == ["present"]
+    result = merge_roles([moving], RoleState({"x": A}, [item("a", "x")]))
+    assert [each["ensure"] for each in result.items] == ["present"]
 
 
 @pytest.mark.parametrize("role", ["postgres", "pg_admin", "cnpg_admin", "streaming_replica"])
 def test_reserved_role_name_does_not_block_other_roles(role: str) -> None:
-    found = merge_roles([claimant("a", role), claimant("b", "y")], RoleState({}))
-    assert found.items == (item("b", "y"),)
-    assert "reserved" in found.rejected[role] or "own" in found.rejected[role]
+    result = merge_roles([claimant("a", role), claimant("b", "y")], RoleState({}))
+    assert result.items == (item("b", "y"),)
+    assert "reserved" in result.rejected[role] or "own" in result.rejected[role]
 
 
 def test_role_list_is_patched_with_resource_version_only_if_changed() -> None:
-    found = merge_roles([claimant("a", "x")], RoleState({}))
+    result = merge_roles([claimant("a", "x")], RoleState({}))
     live = cluster()
-    patch = found.build_patch(live)
+    patch = result.build_patch(live)
     assert patch is not None
     assert patch["metadata"] == {"resourceVersion": "7"}
-    assert found.build_patch(patched(live, patch)) is None
-    assert found.build_patch(cluster([item("a", "x")])) is None
+    assert result.build_patch(patched(live, patch)) is None
+    assert result.build_patch(cluster([item("a", "x")])) is None
     assert merge_roles([], RoleState({})).build_patch(live) is None
 
 
 def test_last_role_is_removed_from_list() -> None:
     live = cluster([item("a", "x")])
-    found = merge_roles([], RoleState({"x": A}, live.spec["managed"]["roles"], deleted_uids={"a-1"}))
-    patch = found.build_patch(live)
+    result = merge_roles([], RoleState({"x": A}, live.spec["managed"]["roles"], deleted_uids={"a-1"}))
+    patch = result.build_patch(live)
     assert patch is not None
     assert patch["spec"] == {"managed": {"roles": []}}
 
 
 def test_status_omits_roles_that_are_no_longer_listed() -> None:
-    found = merge_roles([claimant("a", "x", "y", "z")], RoleState({}))
-    said = cluster(byStatus={"reconciled": ["x", "old"]}, cannotReconcile={"y": ["no\n Secret"], "older": ["!"]})
-    status = build_roles_status(found, said)
+    result = merge_roles([claimant("a", "x", "y", "z")], RoleState({}))
+    live = cluster(byStatus={"reconciled": ["x", "old"]}, cannotReconcile={"y": ["no\n Secret"], "older": ["!"]})
+    status = build_roles_status(result, live)
     assert (status.reconciled, status.pending, status.failed) == (["x"], ["z"], {"y": "no Secret"})
 
 
 def test_failing_role_degrades_only_its_owner() -> None:
-    asking = [claimant("a", "x"), claimant("b", "y"), claimant("c", "z"), claimant("d", "x")]
-    said = cluster(byStatus={"reconciled": ["x"]}, cannotReconcile={"y": ["owns objects"]})
-    status = build_roles_status(merge_roles(asking, RoleState({"x": A})), said)
+    claimants = [claimant("a", "x"), claimant("b", "y"), claimant("c", "z"), claimant("d", "x")]
+    live = cluster(byStatus={"reconciled": ["x"]}, cannotReconcile={"y": ["owns objects"]})
+    status = build_roles_status(merge_roles(claimants, RoleState({"x": A})), live)
     reasons = {
-        each.owner.name: role_readiness(each.owner, [i.role for i in each.intents or ()], status) for each in asking
+        each.owner.name: role_readiness(each.owner, [i.role for i in each.intents or ()], status) for each in claimants
     }
     assert {name: (each.ready, each.reason) for name, each in reasons.items()} == {
         "a": (True, "RolesAvailable"),

@@ -36,37 +36,39 @@ def _spec(*databases: str | Mapping[str, Any], cluster: str = "orders") -> dict[
     return {"clusterRef": {"name": cluster, "namespace": "dbs"}, "databases": entries}
 
 
-async def ask(
+async def admit(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
 ) -> AdmissionResult:
     """Return the admission result for a PostgresDatabase. With `old`, the request is an update."""
-    utilities = CustomKindValidator(ClaimStore(kube), OwnerDetail.FULL, ScriptPolicy(), frozenset())
-    asker = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}")
+    admission = CustomKindValidator(ClaimStore(kube), OwnerDetail.FULL, ScriptPolicy(), frozenset())
+    requester = Holder(
+        group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}"
+    )
     metadata = {"name": name, "namespace": namespace}
     new, before = (
         Object({"kind": DATABASE.name, "metadata": metadata, "spec": each}) if each else None for each in (spec, old)
     )
     assert new is not None
-    return await utilities.decide(DATABASE, new, before, asker, dry_run=False)
+    return await admission.decide(DATABASE, new, before, requester, dry_run=False)
 
 
 async def test_database_has_one_owner_across_namespaces(kube: MemoryKube) -> None:
-    assert (await ask(kube, "a", "first", _spec("app"))).outcome is Outcome.ALLOWED
-    verdict = await ask(kube, "b", "second", _spec("app"))
-    assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.CONFLICT)
-    assert "is owned by PostgresDatabase a/first" in verdict.message
+    assert (await admit(kube, "a", "first", _spec("app"))).outcome is Outcome.ALLOWED
+    result = await admit(kube, "b", "second", _spec("app"))
+    assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.CONFLICT)
+    assert "is owned by PostgresDatabase a/first" in result.message
 
 
 async def test_role_has_one_owner_across_databases(kube: MemoryKube) -> None:
-    await ask(kube, "a", "first", _spec("app"))
-    verdict = await ask(kube, "b", "second", _spec({"name": "other", "rwRoleName": "app_admin"}))
-    assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.CONFLICT)
-    assert '"app_admin"' in verdict.message
+    await admit(kube, "a", "first", _spec("app"))
+    result = await admit(kube, "b", "second", _spec({"name": "other", "rwRoleName": "app_admin"}))
+    assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.CONFLICT)
+    assert '"app_admin"' in result.message
 
 
 async def test_claims_on_different_clusters_are_independent(kube: MemoryKube) -> None:
-    await ask(kube, "a", "first", _spec("app"))
-    assert (await ask(kube, "b", "second", _spec("app", cluster="ledger"))).outcome is Outcome.ALLOWED
+    await admit(kube, "a", "first", _spec("app"))
+    assert (await admit(kube, "b", "second", _spec("app", cluster="ledger"))).outcome is Outcome.ALLOWED
 
 
 async def test_recreated_cluster_has_new_account_key(kube: MemoryKube) -> None:
@@ -81,25 +83,25 @@ async def test_recreated_cluster_has_new_account_key(kube: MemoryKube) -> None:
 
 
 async def test_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -> None:
-    verdict = await ask(kube, "a", "first", _spec("app", cluster="missing"))
-    assert verdict.outcome is Outcome.UNDECIDED
-    assert "PostgresCluster dbs/missing in spec.clusterRef doesn't exist" in verdict.message
+    result = await admit(kube, "a", "first", _spec("app", cluster="missing"))
+    assert result.outcome is Outcome.UNDECIDED
+    assert "PostgresCluster dbs/missing in spec.clusterRef doesn't exist" in result.message
     spec = PostgresDatabaseSpec.model_validate(_spec("app", cluster="missing"))
     assert isinstance(await resolve_account(DATABASE, spec, "a", live_getter(kube)), Unresolved)
 
 
 async def test_update_without_new_claims_needs_no_cluster(kube: MemoryKube) -> None:
     old = _spec("app", cluster="missing")
-    verdict = await ask(kube, "a", "first", {**old, "paused": True}, old)
-    assert (verdict.outcome, verdict.warnings) == (Outcome.ALLOWED, ())
-    added = await ask(kube, "a", "first", _spec("app", "web", cluster="missing"), old)
+    result = await admit(kube, "a", "first", {**old, "paused": True}, old)
+    assert (result.outcome, result.warnings) == (Outcome.ALLOWED, ())
+    added = await admit(kube, "a", "first", _spec("app", "web", cluster="missing"), old)
     assert added.outcome is Outcome.UNDECIDED
 
 
 async def test_update_claims_only_added_database_and_roles(kube: MemoryKube) -> None:
-    await ask(kube, "a", "first", _spec("app"))
+    await admit(kube, "a", "first", _spec("app"))
     written = len(kube.writes)
-    assert (await ask(kube, "a", "first", _spec("app", "web"), _spec("app"))).outcome is Outcome.ALLOWED
+    assert (await admit(kube, "a", "first", _spec("app", "web"), _spec("app"))).outcome is Outcome.ALLOWED
     assert len(kube.writes) - written == 3
 
 

@@ -18,7 +18,7 @@ def _fields(names: list[str]) -> dict[str, Any]:
     return {"f:spec": {"f:postgresql": {"f:parameters": {f"f:{name}": {} for name in names}}}}
 
 
-def _live(found: Mapping[str, str], **managers: list[str]) -> Object:
+def _live(values: Mapping[str, str], **managers: list[str]) -> Object:
     """Return a Cluster whose parameters are owned by the given field managers, named `ours` or `name__Operation`."""
     fields = []
     for key, names in managers.items():
@@ -33,7 +33,7 @@ def _live(found: Mapping[str, str], **managers: list[str]) -> Object:
             "apiVersion": "postgresql.cnpg.io/v1",
             "kind": "Cluster",
             "metadata": metadata,
-            "spec": {"postgresql": {"parameters": dict(found)}},
+            "spec": {"postgresql": {"parameters": dict(values)}},
         }
     )
 
@@ -45,7 +45,7 @@ def test_nothing_is_applied_without_drift() -> None:
 
 
 @pytest.mark.parametrize(
-    ("wanted", "live"),
+    ("desired", "live"),
     [
         ({"work_mem": "64MB"}, _live(CNPG)),
         ({"work_mem": "64MB"}, _live({"work_mem": "1MB"}, ours=["work_mem"])),
@@ -54,8 +54,8 @@ def test_nothing_is_applied_without_drift() -> None:
     ],
     ids=["new", "changed", "taken out", "a default that becomes ours"],
 )
-def test_differing_parameters_are_applied(wanted: dict[str, str], live: Object) -> None:
-    assert plan_parameters(wanted, live) == parameters.ParameterPlan(wanted, ())
+def test_differing_parameters_are_applied(desired: dict[str, str], live: Object) -> None:
+    assert plan_parameters(desired, live) == parameters.ParameterPlan(desired, ())
 
 
 @pytest.mark.parametrize("manager", ["freehold_postgres__Update", "manager__Update"])
@@ -66,9 +66,9 @@ def test_cnpg_default_is_overridden(manager: str) -> None:
 
 def test_parameter_of_other_manager_is_reported_and_not_overwritten() -> None:
     live = _live({**CNPG, "work_mem": "1MB", "jit": "on"}, kubectl_edit__Update=["work_mem"], ours=["jit"])
-    found = plan_parameters({"work_mem": "64MB", "jit": "off"}, live)
-    assert found.apply == {"jit": "off"}
-    (contested,) = found.conflicts
+    result = plan_parameters({"work_mem": "64MB", "jit": "off"}, live)
+    assert result.apply == {"jit": "off"}
+    (contested,) = result.conflicts
     assert (contested.name, contested.actual, contested.manager) == ("work_mem", "1MB", "kubectl-edit")
     assert "take it out there, or have postgresqlConfig say the same" in str(contested)
     # Once the other parameters match, nothing more is sent, even if the conflict persists.

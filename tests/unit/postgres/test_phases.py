@@ -52,7 +52,7 @@ LITERALS = ("Not enough disk space", "Instance Status Extraction Error: HTTP com
 
 def cluster(phase: str = HEALTHY_PHASE, *, generation: int = 3, ready: int = 3, **status: Any) -> Object:
     """Return a Cluster with three instances. The first is the primary."""
-    found = {
+    full_status = {
         "phase": phase,
         "instances": 3,
         "readyInstances": ready,
@@ -60,11 +60,11 @@ def cluster(phase: str = HEALTHY_PHASE, *, generation: int = 3, ready: int = 3, 
         "instancesStatus": {"healthy": ["orders-1", "orders-2", "orders-3"][:ready]},
         **status,
     }
-    return Object({"kind": "Cluster", "metadata": {"name": "orders", "generation": generation}, "status": found})
+    return Object({"kind": "Cluster", "metadata": {"name": "orders", "generation": generation}, "status": full_status})
 
 
-def look(live: Object, written: LastWrite | None = None) -> ClusterHealth:
-    return cluster_health(live, 3, written, NOW)
+def health_of(live: Object, last_write: LastWrite | None = None) -> ClusterHealth:
+    return cluster_health(live, 3, last_write, NOW)
 
 
 def test_every_cnpg_phase_is_mapped() -> None:
@@ -74,20 +74,20 @@ def test_every_cnpg_phase_is_mapped() -> None:
 
 @pytest.mark.parametrize("phase", ["Invalid cluster definition", *LITERALS[:1], "Waiting for user action"])
 def test_phase_that_requires_user_action_is_failure(phase: str) -> None:
-    found = look(cluster(phase, phaseReason="the disk\n is full"))
-    assert (found.phase, found.severity) == (Phase.FAILED, PhaseSeverity.ERROR)
-    assert found.message == f"CloudNativePG says: {phase}: the disk is full"
+    health = health_of(cluster(phase, phaseReason="the disk\n is full"))
+    assert (health.phase, health.severity) == (Phase.FAILED, PhaseSeverity.ERROR)
+    assert health.message == f"CloudNativePG says: {phase}: the disk is full"
 
 
 def test_unknown_phase_is_reported_but_not_failure() -> None:
-    found = look(cluster("Dreaming"))
-    assert (found.phase, found.reason, found.available) == (Phase.PENDING, "CNPGPhaseUnknown", True)
-    assert "Dreaming" in found.message
+    health = health_of(cluster("Dreaming"))
+    assert (health.phase, health.reason, health.available) == (Phase.PENDING, "CNPGPhaseUnknown", True)
+    assert "Dreaming" in health.message
 
 
 def test_failover_differs_from_cluster_not_yet_created() -> None:
-    assert look(cluster("Failing over")).reason != look(cluster("")).reason
-    assert look(cluster("Failing over")).phase is not look(cluster("")).phase
+    assert health_of(cluster("Failing over")).reason != health_of(cluster("")).reason
+    assert health_of(cluster("Failing over")).phase is not health_of(cluster("")).phase
 
 
 @pytest.mark.parametrize(
@@ -109,14 +109,14 @@ def test_failover_differs_from_cluster_not_yet_created() -> None:
 )
 def test_cluster_is_available_while_primary_is_healthy(live: Object, expected: bool) -> None:
     assert is_available(live) is expected
-    assert look(live).available is expected
+    assert health_of(live).available is expected
 
 
 def test_waiting_for_existing_instance_is_reported_as_recovery() -> None:
     waiting = "Waiting for the instances to become active"
-    assert look(cluster(waiting, ready=2)).reason == "CNPGClusterRecovery"
-    assert look(cluster(waiting, instances=2)).reason == "CNPGClusterProvisioning"
-    assert look(cluster(waiting), LastWrite(3, NOW)).reason == "CNPGClusterProvisioning"
+    assert health_of(cluster(waiting, ready=2)).reason == "CNPGClusterRecovery"
+    assert health_of(cluster(waiting, instances=2)).reason == "CNPGClusterProvisioning"
+    assert health_of(cluster(waiting), LastWrite(3, NOW)).reason == "CNPGClusterProvisioning"
 
 
 @pytest.mark.parametrize(
@@ -128,21 +128,21 @@ def test_waiting_for_existing_instance_is_reported_as_recovery() -> None:
     ],
 )
 def test_healthy_phase_is_not_ready_while_instances_or_volumes_differ(live: Object, message: str) -> None:
-    found = look(live)
-    assert (found.phase, found.settled, found.message) == (Phase.PROVISIONING, False, message)
+    health = health_of(live)
+    assert (health.phase, health.settled, health.message) == (Phase.PROVISIONING, False, message)
 
 
 def test_healthy_phase_is_not_trusted_right_after_write() -> None:
-    written = LastWrite(3, NOW)
-    assert not look(cluster(), written).settled
-    assert look(cluster(), written).requeue_after == SETTLE_DELAY
-    assert not cluster_health(cluster(), 3, written, NOW + SETTLE_DELAY / 2).settled
-    assert cluster_health(cluster(), 3, written, NOW + SETTLE_DELAY).settled
+    last_write = LastWrite(3, NOW)
+    assert not health_of(cluster(), last_write).settled
+    assert health_of(cluster(), last_write).requeue_after == SETTLE_DELAY
+    assert not cluster_health(cluster(), 3, last_write, NOW + SETTLE_DELAY / 2).settled
+    assert cluster_health(cluster(), 3, last_write, NOW + SETTLE_DELAY).settled
 
 
 def test_healthy_phase_is_trusted_after_cnpg_acknowledges_write() -> None:
-    written = LastWrite(3, NOW).after_observing(cluster("Applying configuration"))
-    assert look(cluster(), written).settled
+    last_write = LastWrite(3, NOW).after_observing(cluster("Applying configuration"))
+    assert health_of(cluster(), last_write).settled
 
 
 @pytest.mark.parametrize("phase", [HEALTHY_PHASE, ""])
@@ -160,11 +160,11 @@ def test_phase_of_earlier_generation_does_not_acknowledge_write() -> None:
 
 def test_cluster_from_before_write_is_never_trusted() -> None:
     later = NOW + timedelta(hours=1)
-    found = cluster_health(cluster(generation=2), 3, LastWrite(3, NOW, acknowledged=True), later)
-    assert (found.settled, found.requeue_after) == (False, None)
+    health = cluster_health(cluster(generation=2), 3, LastWrite(3, NOW, acknowledged=True), later)
+    assert (health.settled, health.requeue_after) == (False, None)
 
 
 def test_hibernated_cluster_is_settled_and_unavailable() -> None:
-    asleep = cluster(conditions=[{"type": "cnpg.io/hibernation", "status": "True"}], ready=0)
-    found = look(patched(asleep, {"metadata": {"annotations": {"cnpg.io/hibernation": "on"}}}))
-    assert (found.phase, found.settled, found.available) == (Phase.HIBERNATED, True, False)
+    hibernated = cluster(conditions=[{"type": "cnpg.io/hibernation", "status": "True"}], ready=0)
+    health = health_of(patched(hibernated, {"metadata": {"annotations": {"cnpg.io/hibernation": "on"}}}))
+    assert (health.phase, health.settled, health.available) == (Phase.HIBERNATED, True, False)

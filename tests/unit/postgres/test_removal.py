@@ -23,10 +23,10 @@ from freehold.postgres.removal import roles_owned_by
 from tests.unit.postgres.live import patched
 
 OWNER = ChildOwner(DATABASES, "dbs", "app", "d-1")
-ELSEWHERE = ChildOwner(DATABASES, "team", "app", "d-2")
+OTHER_NAMESPACE_OWNER = ChildOwner(DATABASES, "team", "app", "d-2")
 
 
-def thing(kind: str, name: str, *, owner: ChildOwner | None = OWNER) -> Object:
+def child(kind: str, name: str, *, owner: ChildOwner | None = OWNER) -> Object:
     metadata: dict[str, Any] = {"name": name, "namespace": "dbs", "uid": f"{name}-1", "resourceVersion": "7"}
     if owner is OWNER:
         metadata |= {"ownerReferences": [OWNER.reference]}
@@ -56,21 +56,21 @@ def test_deletion_waits_for_roles_that_cluster_status_assigns_to_us(
     assert roles_owned_by(owner, ["kv_admin", "kv_rw"], status) == expected
 
 
-@pytest.mark.parametrize("owner", [OWNER, ELSEWHERE], ids=["same-namespace", "another-namespace"])
+@pytest.mark.parametrize("owner", [OWNER, OTHER_NAMESPACE_OWNER], ids=["same-namespace", "another-namespace"])
 def test_retained_object_is_reclaimed_by_resource_of_same_name(owner: ChildOwner) -> None:
-    live = thing("Database", "app-kv", owner=owner)
+    live = child("Database", "app-kv", owner=owner)
     assert is_owned_by(live, owner)
-    left = patched(live, retain_patch(live, owner) or {})
-    assert not is_owned_by(left, owner)
-    assert left.annotations[RETAINED_FROM_ANNOTATION] == f"{owner.namespace}/app"
-    again = replace(owner, uid="new")
-    assert was_retained_by(left, again)
-    assert not was_retained_by(left, replace(again, name="other"))
-    back = patched(left, adopt_child_patch(left, again))
-    assert is_owned_by(back, again)
-    assert RETAINED_FROM_ANNOTATION not in back.annotations
+    retained = patched(live, retain_patch(live, owner) or {})
+    assert not is_owned_by(retained, owner)
+    assert retained.annotations[RETAINED_FROM_ANNOTATION] == f"{owner.namespace}/app"
+    recreated = replace(owner, uid="new")
+    assert was_retained_by(retained, recreated)
+    assert not was_retained_by(retained, replace(recreated, name="other"))
+    reclaimed = patched(retained, adopt_child_patch(retained, recreated))
+    assert is_owned_by(reclaimed, recreated)
+    assert RETAINED_FROM_ANNOTATION not in reclaimed.annotations
 
 
 def test_object_of_other_owner_is_not_marked_as_retained() -> None:
-    assert retain_patch(thing("Secret", "x", owner=ELSEWHERE), OWNER) is None
-    assert retain_patch(thing("Secret", "x", owner=None), OWNER) is None
+    assert retain_patch(child("Secret", "x", owner=OTHER_NAMESPACE_OWNER), OWNER) is None
+    assert retain_patch(child("Secret", "x", owner=None), OWNER) is None

@@ -25,11 +25,11 @@ from freehold.postgres.role_secrets import (
     roles_by_type,
     rotation_patch,
 )
-from tests.unit.postgres.live import merged, patched
+from tests.unit.postgres.live import merge_patch, patched
 
 OWNER = ChildOwner(DATABASES, "team", "app", "d-1")
-NEAR, FAR = DatabaseNames("team", "app", "kv", "team"), DatabaseNames("team", "app", "kv", "pg")
-BROUGHT = {"externalAdminSecretRef": {"name": "mine-admin"}, "externalRWSecretRef": {"name": "mine-rw"}}
+SAME_NAMESPACE, OTHER_NAMESPACE = DatabaseNames("team", "app", "kv", "team"), DatabaseNames("team", "app", "kv", "pg")
+EXTERNAL_SECRETS = {"externalAdminSecretRef": {"name": "mine-admin"}, "externalRWSecretRef": {"name": "mine-rw"}}
 
 
 def entry(**fields: Any) -> DatabaseDefinition:
@@ -37,7 +37,7 @@ def entry(**fields: Any) -> DatabaseDefinition:
 
 
 def stored(body: dict[str, Any]) -> Object:
-    return Object(merged(body, {"metadata": {"resourceVersion": "7", "uid": "s-1"}}))
+    return Object(merge_patch(body, {"metadata": {"resourceVersion": "7", "uid": "s-1"}}))
 
 
 def decoded(body: Any, key: str) -> str:
@@ -45,46 +45,48 @@ def decoded(body: Any, key: str) -> str:
 
 
 def test_secret_has_username_password_and_reload_label() -> None:
-    found = build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER)
-    assert (decoded(found, "username"), decoded(found, "password")) == ("kv_rw", "s3cret")
-    assert found["metadata"]["labels"]["cnpg.io/reload"] == "true"
-    assert found["metadata"]["name"] == "app-kv-rw"
+    body = build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER)
+    assert (decoded(body, "username"), decoded(body, "password")) == ("kv_rw", "s3cret")
+    assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
+    assert body["metadata"]["name"] == "app-kv-rw"
 
 
 def test_application_in_other_namespace_gets_synced_copy() -> None:
-    source = stored(build_role_secret(FAR, "rw", "kv_rw", "s3cret", OWNER))
+    source = stored(build_role_secret(OTHER_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
     assert source.namespace == "pg"
     assert source.labels[OWNER_UID_LABEL] == "d-1"
-    copy = stored(build_application_copy(source, FAR, "rw", OWNER))
+    copy = stored(build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER))
     assert (copy.namespace, copy.name) == ("team", "app-kv-rw")
     assert copy.raw["data"] == source.raw["data"]
     rotated = patched(source, rotation_patch(source, "0ther", "1"))
-    patch = build_merge_patch(COPY_FIELDS, build_application_copy(rotated, FAR, "rw", OWNER), copy)
+    patch = build_merge_patch(COPY_FIELDS, build_application_copy(rotated, OTHER_NAMESPACE, "rw", OWNER), copy)
     assert patch is not None
     assert list(patch["data"]) == ["password"]
-    assert build_merge_patch(COPY_FIELDS, build_application_copy(source, FAR, "rw", OWNER), copy) is None
+    assert build_merge_patch(COPY_FIELDS, build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER), copy) is None
 
 
-@pytest.mark.parametrize(("names", "name"), [(NEAR, "mine-rw"), (FAR, FAR.role_secret("rw"))])
+@pytest.mark.parametrize(
+    ("names", "name"), [(SAME_NAMESPACE, "mine-rw"), (OTHER_NAMESPACE, OTHER_NAMESPACE.role_secret("rw"))]
+)
 def test_external_secret_is_used_directly_or_copied_to_cluster_namespace(names: DatabaseNames, name: str) -> None:
-    assert cnpg_secret_name(entry(passwordConfig=BROUGHT), names, "rw") == name
+    assert cnpg_secret_name(entry(passwordConfig=EXTERNAL_SECRETS), names, "rw") == name
 
 
 def test_read_only_role_without_external_secret_gets_generated_password() -> None:
-    declared = entry(passwordConfig=BROUGHT, readOnlyRole=True)
+    declared = entry(passwordConfig=EXTERNAL_SECRETS, readOnlyRole=True)
     assert roles_by_type(declared) == {"admin": "kv_admin", "rw": "kv_rw", "ro": "kv_ro"}
-    assert cnpg_secret_name(declared, NEAR, "ro") == "app-kv-ro"
+    assert cnpg_secret_name(declared, SAME_NAMESPACE, "ro") == "app-kv-ro"
 
 
 def test_copy_for_server_has_only_required_keys() -> None:
     source = stored({"metadata": {"name": "mine", "namespace": "team"}, "data": {"username": "eA==", "other": "eA=="}})
-    found = build_cnpg_copy(source, FAR, "rw", OWNER)
-    assert found["data"] == {"username": "eA=="}
-    assert found["metadata"]["labels"]["cnpg.io/reload"] == "true"
+    body = build_cnpg_copy(source, OTHER_NAMESPACE, "rw", OWNER)
+    assert body["data"] == {"username": "eA=="}
+    assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
 
 
 def test_password_is_rotated_once_per_request() -> None:
-    live = stored(build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER))
+    live = stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
     assert not is_rotation_due(live, None)
     assert is_rotation_due(live, "1")
     rotated = patched(live, rotation_patch(live, "0ther", "1"))
@@ -95,13 +97,17 @@ def test_password_is_rotated_once_per_request() -> None:
 
 
 def test_new_secret_satisfies_rotation_request() -> None:
-    assert not is_rotation_due(stored(build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER, rotation_token="1")), "1")
+    assert not is_rotation_due(
+        stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER, rotation_token="1")), "1"
+    )
 
 
 def test_config_map_has_database_and_role_names() -> None:
-    found = build_database_config_map(entry(readOnlyRole=True), FAR, {"CLUSTER_RW_ENDPOINT": "orders-rw.pg"}, OWNER)
-    assert found["metadata"]["namespace"] == "team"
-    assert found["data"] == {
+    body = build_database_config_map(
+        entry(readOnlyRole=True), OTHER_NAMESPACE, {"CLUSTER_RW_ENDPOINT": "orders-rw.pg"}, OWNER
+    )
+    assert body["metadata"]["namespace"] == "team"
+    assert body["data"] == {
         "CLUSTER_RW_ENDPOINT": "orders-rw.pg",
         "DATABASE_NAME": "kv",
         "ADMIN_USER_NAME": "kv_admin",

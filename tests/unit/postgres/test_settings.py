@@ -10,7 +10,7 @@ from freehold.postgres import hba, images, quantities, versions
 from freehold.postgres.clusterclass import CLUSTER_CLASS
 from freehold.postgres.recovery import RecoveryTarget
 from freehold.postgres.versions import UpgradeBlocker
-from tests.unit.postgres.specs import class_of
+from tests.unit.postgres.specs import class_spec
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ def test_tag_and_major_version_are_read_from_image(image: str, tag: str, major: 
 
 
 @pytest.mark.parametrize(
-    ("live", "wanted", "allowed", "hold"),
+    ("live", "desired", "allowed", "hold"),
     [
         (17, 18, True, None),
         (17, 18, False, UpgradeBlocker.NOT_ALLOWED),
@@ -63,9 +63,9 @@ def test_tag_and_major_version_are_read_from_image(image: str, tag: str, major: 
     ],
 )
 def test_major_upgrade_requires_permission_and_next_version(
-    live: int, wanted: int, allowed: bool, hold: UpgradeBlocker | None
+    live: int, desired: int, allowed: bool, hold: UpgradeBlocker | None
 ) -> None:
-    upgrade = versions.plan_upgrade(live, wanted, allowed=allowed)
+    upgrade = versions.plan_upgrade(live, desired, allowed=allowed)
     assert upgrade is not None
     assert upgrade.blocker is hold
     assert ("stays at" in str(upgrade)) is (hold is not None)
@@ -99,7 +99,7 @@ def test_valid_hba_rule_is_accepted(line: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "why"),
+    ("line", "expected"),
     [
         ("hosts all all all md5", "begin it with one of"),
         ("host all all 10.0.0.0/33 md5", "is no address"),
@@ -115,12 +115,12 @@ def test_valid_hba_rule_is_accepted(line: str) -> None:
         ("", "holds no rule"),
     ],
 )
-def test_invalid_hba_rule_is_rejected_with_remedy(line: str, why: str) -> None:
-    assert why in (hba.hba_line_error(line) or "")
+def test_invalid_hba_rule_is_rejected_with_remedy(line: str, expected: str) -> None:
+    assert expected in (hba.hba_line_error(line) or "")
 
 
 def test_class_with_parameters_reserved_by_cnpg_is_rejected() -> None:
-    spec = class_of(
+    spec = class_spec(
         {"postgresqlConfig": {"log_destination": "csvlog", "logging_collector": "on"}},
         {"connectionPooler": {"config": {"max_client_conn": "500", "admin_users": "me"}}},
     )
@@ -135,11 +135,11 @@ def test_class_with_parameters_reserved_by_cnpg_is_rejected() -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "written"),
+    ("value", "expected"),
     [
         ("2026-09-30T02:15:00Z", "2026-09-30 02:15:00+00:00"),
         ("2026-09-30t02:15:00.5+02:00", "2026-09-30 02:15:00.500000+02:00"),
     ],
 )
-def test_recovery_time_is_converted_to_postgresql_format(value: str, written: str) -> None:
-    assert RecoveryTarget(type="time", value=value).postgres_value == written
+def test_recovery_time_is_converted_to_postgresql_format(value: str, expected: str) -> None:
+    assert RecoveryTarget(type="time", value=value).postgres_value == expected

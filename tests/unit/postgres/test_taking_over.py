@@ -24,56 +24,56 @@ RESTORES = {"adopt": False, "restores": True}
 OTHER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "x", "uid": "x-1"}
 
 
-def there(*references: dict[str, Any]) -> Object:
+def cluster_owned_by(*references: dict[str, Any]) -> Object:
     metadata = {"name": "orders", "namespace": "dbs", "uid": "c-1", "resourceVersion": "7"}
     return Object({"kind": "Cluster", "metadata": {**metadata, "ownerReferences": list(references)}})
 
 
 @pytest.mark.parametrize(
-    ("live", "wish", "evidence", "ownership", "why"),
+    ("live", "options", "proven_uid", "ownership", "message"),
     [
-        (there(OWNER.reference), PLAIN, None, Ownership.OWNED, ""),
-        (there(OWNER.reference), RESTORES, "c-1", Ownership.OWNED, ""),
-        (there(OTHER), PLAIN, "c-1", Ownership.RETAINED, ""),
-        (there(), PLAIN, "c-0", Ownership.FOREIGN, "isn't ours"),
-        (there(), PLAIN, None, Ownership.FOREIGN, "isn't ours"),
-        (there(), ADOPTS, None, Ownership.ADOPTABLE, ""),
+        (cluster_owned_by(OWNER.reference), PLAIN, None, Ownership.OWNED, ""),
+        (cluster_owned_by(OWNER.reference), RESTORES, "c-1", Ownership.OWNED, ""),
+        (cluster_owned_by(OTHER), PLAIN, "c-1", Ownership.RETAINED, ""),
+        (cluster_owned_by(), PLAIN, "c-0", Ownership.FOREIGN, "isn't ours"),
+        (cluster_owned_by(), PLAIN, None, Ownership.FOREIGN, "isn't ours"),
+        (cluster_owned_by(), ADOPTS, None, Ownership.ADOPTABLE, ""),
         (
-            there({**OWNER.reference, "uid": "u-0"}),
+            cluster_owned_by({**OWNER.reference, "uid": "u-0"}),
             ADOPTS,
             "c-1",
             Ownership.FOREIGN,
             "belongs to PostgresCluster orders",
         ),
-        (there({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "belongs to ConfigMap x"),
+        (cluster_owned_by({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "belongs to ConfigMap x"),
     ],
 )
 def test_object_is_taken_over_only_with_proof_or_adoption(
-    live: Object, wish: dict[str, bool], evidence: str | None, ownership: Ownership, why: str
+    live: Object, options: dict[str, bool], proven_uid: str | None, ownership: Ownership, message: str
 ) -> None:
-    judgement = check_cluster_ownership(live, OWNER, evidence, **wish)
-    assert judgement.ownership is ownership
-    assert why in judgement.message
-    assert bool(judgement.message) is (ownership is Ownership.FOREIGN)
+    check = check_cluster_ownership(live, OWNER, proven_uid, **options)
+    assert check.ownership is ownership
+    assert message in check.message
+    assert bool(check.message) is (ownership is Ownership.FOREIGN)
 
 
 @pytest.mark.parametrize("adopt", [True, False])
 def test_existing_data_is_never_used_instead_of_restore(adopts: bool) -> None:
-    judgement = check_cluster_ownership(there(), OWNER, "c-1", adopt=adopts, restore_pending=True)
-    assert judgement.ownership is Ownership.FOREIGN
-    assert "spec.bootstrapFrom would not replace" in judgement.message
+    check = check_cluster_ownership(cluster_owned_by(), OWNER, "c-1", adopt=adopts, restore_pending=True)
+    assert check.ownership is Ownership.FOREIGN
+    assert "spec.bootstrapFrom would not replace" in check.message
 
 
 def test_released_object_keeps_other_owners_and_can_be_reclaimed() -> None:
-    ours = there(OTHER, OWNER.reference)
+    ours = cluster_owned_by(OTHER, OWNER.reference)
     patch = remove_owner_patch(ours, OWNER)
     assert patch == {"metadata": {"uid": "c-1", "resourceVersion": "7", "ownerReferences": [OTHER]}}
-    free = patched(ours, patch)
-    assert remove_owner_patch(free, OWNER) is None
-    assert patched(free, add_owner_patch(free, OWNER)).metadata["ownerReferences"] == [OTHER, OWNER.reference]
+    unowned = patched(ours, patch)
+    assert remove_owner_patch(unowned, OWNER) is None
+    assert patched(unowned, add_owner_patch(unowned, OWNER)).metadata["ownerReferences"] == [OTHER, OWNER.reference]
 
 
-BESIDE: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-rw", "namespace": "dbs", "uid": "p-1"}}
+CHILD: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-rw", "namespace": "dbs", "uid": "p-1"}}
 
 
 @pytest.mark.parametrize(
@@ -91,10 +91,10 @@ BESIDE: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-
 def test_child_is_ours_by_owner_or_retention_annotation(
     metadata: dict[str, Any], adopts: bool, ownership: Ownership
 ) -> None:
-    live = Object({**BESIDE, "metadata": {**BESIDE["metadata"], **metadata}})
-    judgement = placing.check_child_ownership(live, OWNER, adopt=adopts)
-    assert judgement.ownership is ownership
-    assert bool(judgement.message) is (ownership is Ownership.FOREIGN)
+    live = Object({**CHILD, "metadata": {**CHILD["metadata"], **metadata}})
+    check = placing.check_child_ownership(live, OWNER, adopt=adopts)
+    assert check.ownership is ownership
+    assert bool(check.message) is (ownership is Ownership.FOREIGN)
 
 
 CLAIM = {"apiVersion": "freehold.dev/v1alpha1", "kind": "Claim", "name": "hash", "uid": "h-1"}
@@ -102,26 +102,26 @@ HOLDER = replace(OWNER, claim=CLAIM)
 
 
 def test_claim_is_second_owner_to_prevent_early_garbage_collection() -> None:
-    assert repair_owner_patch(there(OWNER.reference), OWNER) is None
-    ours = there(OTHER, OWNER.reference)
+    assert repair_owner_patch(cluster_owned_by(OWNER.reference), OWNER) is None
+    ours = cluster_owned_by(OTHER, OWNER.reference)
     patch = repair_owner_patch(ours, HOLDER)
     assert patch is not None
     both = patched(ours, patch)
     assert both.metadata["ownerReferences"] == [OTHER, OWNER.reference, CLAIM]
     assert repair_owner_patch(both, HOLDER) is None
-    freed = remove_owner_patch(both, HOLDER)
-    assert freed is not None
-    assert patched(both, freed).metadata["ownerReferences"] == [OTHER]
+    release_patch = remove_owner_patch(both, HOLDER)
+    assert release_patch is not None
+    assert patched(both, release_patch).metadata["ownerReferences"] == [OTHER]
 
 
 def test_object_owned_only_by_our_claim_regains_owner_reference() -> None:
-    alone = there(CLAIM)
-    assert placing.is_owned_by(alone, HOLDER)
-    assert not placing.is_owned_by(alone, OWNER)
-    assert not placing.is_owned_by(there(CLAIM, {**OTHER, "controller": True}), HOLDER)
-    patch = repair_owner_patch(alone, HOLDER)
+    claim_only = cluster_owned_by(CLAIM)
+    assert placing.is_owned_by(claim_only, HOLDER)
+    assert not placing.is_owned_by(claim_only, OWNER)
+    assert not placing.is_owned_by(cluster_owned_by(CLAIM, {**OTHER, "controller": True}), HOLDER)
+    patch = repair_owner_patch(claim_only, HOLDER)
     assert patch is not None
-    assert patched(alone, patch).metadata["ownerReferences"] == [OWNER.reference, CLAIM]
-    freed = remove_owner_patch(alone, HOLDER)
-    assert freed is not None
-    assert freed["metadata"]["ownerReferences"] == []
+    assert patched(claim_only, patch).metadata["ownerReferences"] == [OWNER.reference, CLAIM]
+    release_patch = remove_owner_patch(claim_only, HOLDER)
+    assert release_patch is not None
+    assert release_patch["metadata"]["ownerReferences"] == []

@@ -27,19 +27,19 @@ from tests.chaos.waiting import until
 async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
     loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
 
-    async def dying(**_: Any) -> None:
+    async def crashing(**_: Any) -> None:
         loop.call_soon_threadsafe(starts.release)
         raise RuntimeError("a watch has failed")
 
-    monkeypatch.setattr(kopf, "operator", dying)
-    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
-    assert watching.readiness_error() is None
+    monkeypatch.setattr(kopf, "operator", crashing)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watcher.readiness_error() is None
     async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watching.run(lambda _: None))
+        running = tasks.create_task(watcher.run(lambda _: None))
         for _ in range(2):
             await starts.acquire()
         running.cancel()
-    assert watching.readiness_error()
+    assert watcher.readiness_error()
 
 
 async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
@@ -54,61 +54,61 @@ async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
         await asyncio.to_thread(released.wait, 30)
 
     monkeypatch.setattr(kopf, "operator", hanging)
-    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
     async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watching.run(lambda _: None))
+        running = tasks.create_task(watcher.run(lambda _: None))
         for _ in range(2):
             await starts.acquire()
         running.cancel()
     released.set()
-    assert watching.readiness_error()
+    assert watcher.readiness_error()
 
 
 @pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
 async def test_liveness_fails_until_kopf_keeps_running(monkeypatch: pytest.MonkeyPatch, stuck: bool) -> None:
-    mended = threading.Event()
+    recovered = threading.Event()
 
     async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
-        if not mended.wait(None if stuck else 0):
+        if not recovered.wait(None if stuck else 0):
             raise RuntimeError("a watch has failed")
         await asyncio.to_thread(stop_flag.wait)
 
     monkeypatch.setattr(kopf, "operator", operator)
     monkeypatch.setattr(module, "_STABLE_SECONDS", 0.05)
     monkeypatch.setattr(module, "_LIVENESS_TIMEOUT_SECONDS", 0.2)
-    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
-    assert watching.liveness_error() is None
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watcher.liveness_error() is None
     async with asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watching.run(lambda _: None))
-        await until(watching.liveness_error, "liveness to fail")
-        mended.set()
-        await until(lambda: not watching.liveness_error(), "liveness to hold again")
+        running = tasks.create_task(watcher.run(lambda _: None))
+        await until(watcher.liveness_error, "liveness to fail")
+        recovered.set()
+        await until(lambda: not watcher.liveness_error(), "liveness to hold again")
         running.cancel()
 
 
 async def test_no_type_counts_as_missed_before_first_discovery_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "_DISCOVERY_GRACE_SECONDS", 0)
-    watching, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
-    watching.set_served(CNPG_CLUSTERS, served=True)
-    overlooking = asyncio.create_task(watching._wait_for_missed_type(insights))
+    watcher, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
+    watcher.set_served(CNPG_CLUSTERS, served=True)
+    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type(insights))
     for _ in range(10):
         await asyncio.sleep(0)
-    assert not overlooking.done()
+    assert not missed_type_check.done()
     insights.ready_resources.set()
-    await asyncio.wait_for(overlooking, 30)
+    await asyncio.wait_for(missed_type_check, 30)
 
 
 @pytest.mark.parametrize(("version", "served", "expected"), [("v1", True, 1), ("v1", False, 0), ("v2", True, 0)])
 def test_kopf_is_not_expected_to_find_crd_that_does_not_serve_our_version(
     version: str, served: bool, expected: int
 ) -> None:
-    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
-    watch = _crd_watch(CNPG_CLUSTERS, DependencyTracker(), watching)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    watch = _crd_watch(CNPG_CLUSTERS, DependencyTracker(), watcher)
     status = {"conditions": [{"type": "Established", "status": "True"}]}
     watch.map_change(
         None, watch.transform(Object({"spec": {"versions": [{"name": version, "served": served}]}, "status": status}))
     )
-    assert len(watching._served) == expected
+    assert len(watcher._served) == expected
 
 
 async def test_api_server_is_verified_without_strict_x509_checks(
@@ -134,11 +134,11 @@ async def test_failed_kopf_watches_are_counted(monkeypatch: pytest.MonkeyPatch, 
         labels = {"resource": CNPG_CLUSTERS.plural, "status": str(status)}
         return REGISTRY.get_sample_value("freehold_watch_failures_total", labels) or 0
 
-    async def answer(_: web.BaseRequest) -> web.Response:
+    async def respond(_: web.BaseRequest) -> web.Response:
         return web.Response(status=status)
 
     before = failures()
-    async with RawTestServer(answer) as server:
+    async with RawTestServer(respond) as server:
         monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
         monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
         connection = await create_session(lambda *_: None, ())

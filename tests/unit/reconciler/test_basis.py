@@ -18,178 +18,180 @@ from freehold.kube.objects import Object
 from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import Copies, Fuse, World, services
+from tests.unit.reconciler.world import CrashPoint, FrozenReflector, ReconcilerEnv, build_dependencies
 
 
-class Behind:
+class StaleController:
     """A controller whose informer caches are frozen at the current state."""
 
-    def __init__(self, world: World) -> None:
-        self._world = world
-        found = services(world.kube, world.snowflake, lambda: 0.0, world.events)
-        copies = {path.kind: Copies(world.kube, path) for path in (world.path, CLAIM.path)}
-        for each in copies.values():
+    def __init__(self, env: ReconcilerEnv) -> None:
+        self._env = env
+        dependencies = build_dependencies(env.kube, env.snowflake, lambda: 0.0, env.events)
+        caches = {path.kind: FrozenReflector(env.kube, path) for path in (env.path, CLAIM.path)}
+        for each in caches.values():
             each.synced.set()
-        for claim in world.stored_claims:
-            found.claim_index.on_change(None, claim)
-        self.services = replace(found, reflectors={**found.reflectors, **copies})
+        for claim in env.stored_claims:
+            dependencies.claim_index.on_change(None, claim)
+        self.dependencies = replace(dependencies, reflectors={**dependencies.reflectors, **caches})
         self.requests: list[tuple[str, str]] = []
-        world.kube.before = lambda verb, plural, _name: self.requests.append((verb, plural))
+        env.kube.before_request = lambda verb, plural, _name: self.requests.append((verb, plural))
 
     async def reconcile(self, priority: Priority = Priority.RESYNC) -> None:
         with urgency.use_priority(priority), suppress(RetryableError):
-            await ManagedReconciler(self.services)(self._world.key)
+            await ManagedReconciler(self.dependencies)(self._env.key)
 
 
 @pytest.fixture
-async def world() -> World:
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    world.snowflake.sent.clear()
-    world.events.clear()
-    return world
+async def env() -> ReconcilerEnv:
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.snowflake.sent.clear()
+    env.events.clear()
+    return env
 
 
-def _rewrite(world: World, path: ResourceType, found: Object, **spec: Any) -> None:
-    parts = {"metadata": dict(found.metadata), "spec": {**found.spec, **spec}, "status": found.status}
-    world.kube.put(path, found.name, found.namespace, **parts)
+def _rewrite(env: ReconcilerEnv, path: ResourceType, resource: Object, **spec: Any) -> None:
+    parts = {"metadata": dict(resource.metadata), "spec": {**resource.spec, **spec}, "status": resource.status}
+    env.kube.put(path, resource.name, resource.namespace, **parts)
 
 
-def edited(world: World, **spec: Any) -> None:
-    _rewrite(world, world.path, Object(world.kube.objects[world.place]), **spec)
+def edit_spec(env: ReconcilerEnv, **spec: Any) -> None:
+    _rewrite(env, env.path, Object(env.kube.objects[env.store_key]), **spec)
 
 
-def paused(world: World) -> None:
-    edited(world, paused=True)
+def pause(env: ReconcilerEnv) -> None:
+    edit_spec(env, paused=True)
 
 
-def taken(world: World) -> None:
-    (claim,) = world.stored_claims
-    _rewrite(world, CLAIM.path, claim, holder={**claim.spec["holder"], "name": "another"})
+def steal_claim(env: ReconcilerEnv) -> None:
+    (claim,) = env.stored_claims
+    _rewrite(env, CLAIM.path, claim, holder={**claim.spec["holder"], "name": "another"})
 
 
-def gone(world: World) -> None:
-    world.kube.remove(world.path, "x", "n")
+def delete_resource(env: ReconcilerEnv) -> None:
+    env.kube.remove(env.path, "x", "n")
 
 
-def drift(world: World) -> None:
-    world.snowflake.rows["W"]["comment"] = "theirs"
+def drift(env: ReconcilerEnv) -> None:
+    env.snowflake.rows["W"]["comment"] = "theirs"
 
 
-def vanish(world: World) -> None:
-    del world.snowflake.rows["W"]
+def drop_object(env: ReconcilerEnv) -> None:
+    del env.snowflake.rows["W"]
 
 
-async def test_clean_resync_makes_no_api_requests_and_watches_its_claim(world: World) -> None:
-    process, looks = Behind(world), world.snowflake.looks
-    before = deepcopy(world.kube.objects)
-    await process.reconcile()
-    assert world.kube.objects == before
-    assert (process.requests, world.snowflake.looks) == ([], looks + 1)
-    (claim,) = world.stored_claims
-    assert [key for key, _ in process.services.tracker.keys_to_enqueue(claim, None)] == [world.key]
+async def test_clean_resync_makes_no_api_requests_and_watches_its_claim(env: ReconcilerEnv) -> None:
+    controller, observations = StaleController(env), env.snowflake.observations
+    before = deepcopy(env.kube.objects)
+    await controller.reconcile()
+    assert env.kube.objects == before
+    assert (controller.requests, env.snowflake.observations) == ([], observations + 1)
+    (claim,) = env.stored_claims
+    assert [key for key, _ in controller.dependencies.tracker.keys_to_enqueue(claim, None)] == [env.key]
 
 
 @pytest.mark.parametrize("priority", [each for each in Priority if each is not Priority.RESYNC])
-async def test_other_priorities_read_from_api_server(world: World, priority: Priority) -> None:
-    process = Behind(world)
-    await process.reconcile(priority)
-    assert process.requests == [("get", "warehouses"), ("get", "claims")]
+async def test_other_priorities_read_from_api_server(env: ReconcilerEnv, priority: Priority) -> None:
+    controller = StaleController(env)
+    await controller.reconcile(priority)
+    assert controller.requests == [("get", "warehouses"), ("get", "claims")]
 
 
-async def test_drift_is_corrected_after_cache_is_confirmed(world: World) -> None:
-    process = Behind(world)
-    drift(world)
-    await process.reconcile()
-    assert process.requests[:2] == [("get", "warehouses"), ("get", "claims")]
-    assert world.snowflake.rows["W"]["comment"] == "ours"
+async def test_drift_is_corrected_after_cache_is_confirmed(env: ReconcilerEnv) -> None:
+    controller = StaleController(env)
+    drift(env)
+    await controller.reconcile()
+    assert controller.requests[:2] == [("get", "warehouses"), ("get", "claims")]
+    assert env.snowflake.rows["W"]["comment"] == "ours"
 
 
-@pytest.mark.parametrize("unseen", [paused, taken, gone])
-@pytest.mark.parametrize("outside", [drift, vanish])
+@pytest.mark.parametrize("cluster_change", [pause, steal_claim, delete_resource])
+@pytest.mark.parametrize("snowflake_change", [drift, drop_object])
 async def test_stale_cache_sends_no_statement(
-    world: World, unseen: Callable[[World], None], outside: Callable[[World], None]
+    env: ReconcilerEnv,
+    cluster_change: Callable[[ReconcilerEnv], None],
+    snowflake_change: Callable[[ReconcilerEnv], None],
 ) -> None:
-    process = Behind(world)
-    unseen(world)
-    outside(world)
-    await process.reconcile()
-    assert not world.written
+    controller = StaleController(env)
+    cluster_change(env)
+    snowflake_change(env)
+    await controller.reconcile()
+    assert not env.writes
 
 
-async def test_stale_cache_restarts_reconcile_with_current_spec(world: World) -> None:
-    process = Behind(world)
-    edited(world, comment="new")
-    drift(world)
-    await process.reconcile()
-    assert (world.snowflake.rows["W"]["comment"], world.answers("ALTER")) == ("new", ["ok"])
+async def test_stale_cache_restarts_reconcile_with_current_spec(env: ReconcilerEnv) -> None:
+    controller = StaleController(env)
+    edit_spec(env, comment="new")
+    drift(env)
+    await controller.reconcile()
+    assert (env.snowflake.rows["W"]["comment"], env.results("ALTER")) == ("new", ["ok"])
 
 
-async def test_no_statement_is_sent_while_cache_cannot_be_confirmed(world: World) -> None:
+async def test_no_statement_is_sent_while_cache_cannot_be_confirmed(env: ReconcilerEnv) -> None:
     def down(*_: str) -> None:
         raise Unavailable(503, "", "down")
 
-    process = Behind(world)
-    drift(world)
-    world.kube.before = down
+    controller = StaleController(env)
+    drift(env)
+    env.kube.before_request = down
     with pytest.raises(Unavailable):
-        await process.reconcile()
-    assert not world.written
+        await controller.reconcile()
+    assert not env.writes
 
 
-async def test_stale_paused_spec_is_not_reported(world: World) -> None:
-    paused(world)
-    process = Behind(world)
-    edited(world, paused=False)
-    await process.reconcile()
-    assert (world.events, world.reason) == ([], "Available")
+async def test_stale_paused_spec_is_not_reported(env: ReconcilerEnv) -> None:
+    pause(env)
+    controller = StaleController(env)
+    edit_spec(env, paused=False)
+    await controller.reconcile()
+    assert (env.events, env.reason) == ([], "Available")
 
 
-async def test_stale_observe_only_spec_does_not_release_claim(world: World) -> None:
-    edited(world, managementPolicies={"observeOnly": True})
-    process = Behind(world)
-    edited(world, managementPolicies={})
-    await process.reconcile()
-    assert world.claims[0]["evidence"]["how"] == "created"
+async def test_stale_observe_only_spec_does_not_release_claim(env: ReconcilerEnv) -> None:
+    edit_spec(env, managementPolicies={"observeOnly": True})
+    controller = StaleController(env)
+    edit_spec(env, managementPolicies={})
+    await controller.reconcile()
+    assert env.claims[0]["evidence"]["how"] == "created"
 
 
-async def test_deleted_resource_in_cache_creates_no_claim(world: World) -> None:
-    (claim,) = world.stored_claims
-    world.kube.remove(CLAIM.path, claim.name, "")
-    process = Behind(world)
-    gone(world)
-    await process.reconcile()
-    assert not world.claims
+async def test_deleted_resource_in_cache_creates_no_claim(env: ReconcilerEnv) -> None:
+    (claim,) = env.stored_claims
+    env.kube.remove(CLAIM.path, claim.name, "")
+    controller = StaleController(env)
+    delete_resource(env)
+    await controller.reconcile()
+    assert not env.claims
 
 
-async def test_resync_restores_removed_finalizer(world: World) -> None:
-    world.kube.objects[world.place]["metadata"]["finalizers"] = []
-    await Behind(world).reconcile()
-    assert Object(world.kube.objects[world.place]).finalizers
+async def test_resync_restores_removed_finalizer(env: ReconcilerEnv) -> None:
+    env.kube.objects[env.store_key]["metadata"]["finalizers"] = []
+    await StaleController(env).reconcile()
+    assert Object(env.kube.objects[env.store_key]).finalizers
 
 
-async def test_claim_with_unfinished_work_is_read_from_api_server(world: World) -> None:
-    (claim,) = world.stored_claims
-    _rewrite(world, CLAIM.path, claim, suspended=['"W"'])
-    process = Behind(world)
-    await process.reconcile()
-    assert ("get", "claims") in process.requests
+async def test_claim_with_unfinished_work_is_read_from_api_server(env: ReconcilerEnv) -> None:
+    (claim,) = env.stored_claims
+    _rewrite(env, CLAIM.path, claim, suspended=['"W"'])
+    controller = StaleController(env)
+    await controller.reconcile()
+    assert ("get", "claims") in controller.requests
 
 
-@pytest.mark.parametrize(("unseen", "reason"), [(paused, "ReconcilePaused"), (taken, "ConflictDetected")])
+@pytest.mark.parametrize(("cluster_change", "reason"), [(pause, "ReconcilePaused"), (steal_claim, "ConflictDetected")])
 async def test_status_is_not_written_from_stale_cache(
-    world: World, unseen: Callable[[World], None], reason: str
+    env: ReconcilerEnv, cluster_change: Callable[[ReconcilerEnv], None], reason: str
 ) -> None:
-    process = Behind(world)
-    unseen(world)
-    world.snowflake.rows["W"]["owner"] = "ANOTHER"
-    await process.reconcile()
-    assert world.conditions["Synced"]["reason"] == reason
+    controller = StaleController(env)
+    cluster_change(env)
+    env.snowflake.rows["W"]["owner"] = "ANOTHER"
+    await controller.reconcile()
+    assert env.conditions["Synced"]["reason"] == reason
 
 
-async def test_observe_only_resync_makes_no_api_requests(world: World) -> None:
-    edited(world, managementPolicies={"observeOnly": True})
-    await world.settle()
-    process = Behind(world)
-    await process.reconcile()
-    assert not process.requests
+async def test_observe_only_resync_makes_no_api_requests(env: ReconcilerEnv) -> None:
+    edit_spec(env, managementPolicies={"observeOnly": True})
+    await env.settle()
+    controller = StaleController(env)
+    await controller.reconcile()
+    assert not controller.requests

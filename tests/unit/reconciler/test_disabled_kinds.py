@@ -18,21 +18,21 @@ from freehold_controllers.reconciler.finalizer import FINALIZER
 from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.reconciler.services import Dependencies
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.account.test_providerconfig import Site
-from tests.unit.reconciler.world import ACCOUNT, Fuse, World, services
+from tests.unit.account.test_providerconfig import ProviderConfigEnv
+from tests.unit.reconciler.world import ACCOUNT, CrashPoint, ReconcilerEnv, build_dependencies
 
 
-def without(kind: str, whole: Dependencies) -> Dependencies:
-    watched = {name: each for name, each in whole.reflectors.items() if name != kind}
-    return replace(whole, reflectors=watched, disabled=frozenset({kind}))
+def without(kind: str, dependencies: Dependencies) -> Dependencies:
+    watched = {name: each for name, each in dependencies.reflectors.items() if name != kind}
+    return replace(dependencies, reflectors=watched, disabled=frozenset({kind}))
 
 
-async def reconcile_without(kind: str, world: World) -> None:
-    outside = without(kind, services(world.kube, world.snowflake, lambda: 0.0, world.events))
-    for claim in world.stored_claims:
-        outside.claim_index.on_change(None, claim)
+async def reconcile_without(kind: str, env: ReconcilerEnv) -> None:
+    dependencies = without(kind, build_dependencies(env.kube, env.snowflake, lambda: 0.0, env.events))
+    for claim in env.stored_claims:
+        dependencies.claim_index.on_change(None, claim)
     with suppress(RetryableError):
-        await ManagedReconciler(outside)(world.key)
+        await ManagedReconciler(dependencies)(env.key)
 
 
 def test_kind_list_is_comma_separated() -> None:
@@ -46,33 +46,33 @@ def test_unknown_and_required_kinds_cannot_be_disabled(kind: str) -> None:
 
 
 async def test_reference_to_disabled_kind_is_not_supported() -> None:
-    world = World(Fuse(0, done=False), spec={"resourceMonitorRef": {"name": "m"}})
-    await reconcile_without("ResourceMonitor", world)
-    assert world.reason == world.conditions["ReferencesResolved"]["reason"] == "NotSupported"
-    assert "ResourceMonitor n/m can't be referred to, since kind ResourceMonitor is disabled" in world.message
-    assert not world.snowflake.sent
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec={"resourceMonitorRef": {"name": "m"}})
+    await reconcile_without("ResourceMonitor", env)
+    assert env.reason == env.conditions["ReferencesResolved"]["reason"] == "NotSupported"
+    assert "ResourceMonitor n/m can't be referred to, since kind ResourceMonitor is disabled" in env.message
+    assert not env.snowflake.sent
 
 
 async def test_claim_of_disabled_kind_blocks_forced_database_drop() -> None:
-    world = World(Fuse(0, done=False), "Database")
-    await world.settle()
-    holder = Holder(group=world.path.group, kind="Schema", namespace="n", name="s", uid="1")
+    env = ReconcilerEnv(CrashPoint(0, done=False), "Database")
+    await env.settle()
+    holder = Holder(group=env.path.group, kind="Schema", namespace="n", name="s", uid="1")
     claim = new_claim(Identity(ACCOUNT.key, "SCHEMA", Name(("W", "S"))), ACCOUNT.name, holder)
-    world.kube.put(CLAIM.path, claim.name, spec=claim.spec.model_dump(mode="json", by_alias=True))
-    world.annotate(force_destroy="true")
-    world.delete()
-    await reconcile_without("Schema", world)
-    assert not world.answers("DROP")
-    assert "Schema n/s (its kind is disabled" in world.message
-    world.kube.remove(CLAIM.path, claim.name, "")
-    await reconcile_without("Schema", world)
-    assert world.answers("DROP") == ["ok"]
+    env.kube.put(CLAIM.path, claim.name, spec=claim.spec.model_dump(mode="json", by_alias=True))
+    env.annotate(force_destroy="true")
+    env.delete()
+    await reconcile_without("Schema", env)
+    assert not env.results("DROP")
+    assert "Schema n/s (its kind is disabled" in env.message
+    env.kube.remove(CLAIM.path, claim.name, "")
+    await reconcile_without("Schema", env)
+    assert env.results("DROP") == ["ok"]
 
 
 async def test_resource_of_disabled_kind_blocks_provider_deletion() -> None:
-    site = Site()
-    await site.look()
-    site.kube.put(KINDS["Table"].resource.path, "t", "n", metadata={"finalizers": [FINALIZER]})
-    site.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["deletionTimestamp"] = "2030-01-01"
-    await ProviderConfigReconciler(without("Table", site.outside))(Key(PROVIDER_CONFIG.kind, "n", "default"), 0.0)
-    assert "go first: Table n/t" in str(site.config.status)
+    env = ProviderConfigEnv()
+    await env.reconcile()
+    env.kube.put(KINDS["Table"].resource.path, "t", "n", metadata={"finalizers": [FINALIZER]})
+    env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["deletionTimestamp"] = "2030-01-01"
+    await ProviderConfigReconciler(without("Table", env.dependencies))(Key(PROVIDER_CONFIG.kind, "n", "default"), 0.0)
+    assert "go first: Table n/t" in str(env.config.status)

@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[3]
 PAGE = (ROOT / "docs/reference/conditions.md").read_text()
 REASONS = (ROOT / "docs/reference/reasons.md").read_text()
 
-OURS = {
+INTERNAL_KEYS = {
     "assignment",
     "controller",
     "emulator",
@@ -29,7 +29,7 @@ OURS = {
 }
 """Finalizers, labels and annotations that Freehold sets for itself."""
 
-NO_REASONS = {
+NOT_REASONS = {
     *("Apply", "Backup", "CloudNativePG", "Cluster", "Completed", "Configuring"),
     *("ContinuousArchiving", "Database", "Delete", "DoNotSchedule", "DoesNotExist", "Equal"),
     *("Established", "Exists", "Failed", "False", "Held", "Hibernated"),
@@ -41,7 +41,7 @@ NO_REASONS = {
 """Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
 
 
-def explained(page: str, heading: str = "") -> set[str]:
+def documented_names(page: str, heading: str = "") -> set[str]:
     """Return the names in the first column of a page's tables, optionally only under one heading."""
     text = page.split(f"## {heading}\n")[1].split("\n## ", maxsplit=1)[0] if heading else page
     rows = re.findall(r"^\| (`.*?`) \|", text, re.MULTILINE)
@@ -50,25 +50,25 @@ def explained(page: str, heading: str = "") -> set[str]:
 
 def test_every_condition_is_documented() -> None:
     types = {value for name, value in vars(status).items() if name.isupper() and isinstance(value, str)}
-    assert explained(PAGE, "Conditions") == types
+    assert documented_names(PAGE, "Conditions") == types
 
 
 def test_every_reason_is_documented() -> None:
-    assert explained(REASONS) == set(Reason)
+    assert documented_names(REASONS) == set(Reason)
 
 
 def test_retryable_and_waiting_reasons_have_their_own_sections() -> None:
-    assert explained(REASONS, "Retried automatically") == RETRYABLE
-    assert explained(REASONS, "Waiting") == WAITING | {Reason.IN_USE}
+    assert documented_names(REASONS, "Retried automatically") == RETRYABLE
+    assert documented_names(REASONS, "Waiting") == WAITING | {Reason.IN_USE}
 
 
 def test_every_postgres_condition_and_reason_is_documented() -> None:
     """PostgreSQL reasons are string literals, so each capitalized literal must be documented or in `NOT_REASONS`."""
     sources = [path for each in ("shared", "controllers") for path in ROOT.glob(f"{each}/src/*/postgres/**/*.py")]
-    words = {word for path in sources for word in re.findall(r'"([A-Z]+[a-z][A-Za-z]+)"', path.read_text())}
-    told = explained((ROOT / "docs/reference/postgresql-reasons.md").read_text())
-    assert not words - told - NO_REASONS
-    assert not told - words - set(Reason) - explained(PAGE, "Conditions")
+    literals = {word for path in sources for word in re.findall(r'"([A-Z]+[a-z][A-Za-z]+)"', path.read_text())}
+    documented = documented_names((ROOT / "docs/reference/postgresql-reasons.md").read_text())
+    assert not literals - documented - NOT_REASONS
+    assert not documented - literals - set(Reason) - documented_names(PAGE, "Conditions")
 
 
 def test_every_annotation_is_documented() -> None:
@@ -80,4 +80,4 @@ def test_every_annotation_is_documented() -> None:
         if "postgres" not in path.parts
     ]
     used = {word for text in sources for word in re.findall(r'"freehold\.dev/([a-z-]+)"', text)}
-    assert set(re.findall(r"^\| `freehold\.dev/([a-z-]+)", PAGE, re.MULTILINE)) == used - OURS
+    assert set(re.findall(r"^\| `freehold\.dev/([a-z-]+)", PAGE, re.MULTILINE)) == used - INTERNAL_KEYS

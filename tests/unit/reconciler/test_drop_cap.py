@@ -12,7 +12,7 @@ from freehold.kube.objects import Object
 from freehold.lifecycle.drop_cap import check_drop_limit
 from freehold.snowflake.errors import SnowflakeError
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import Fuse, World, each_death
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv, crash_at_each_request
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
 CONFIRM = "freehold.dev/confirm-deletions-until"
@@ -50,149 +50,149 @@ def test_cap_counts_last_hour_unless_confirmed(config: Object, refused: bool) ->
 
 
 def test_message_explains_cap_and_invalid_confirmation() -> None:
-    stop = check_drop_limit(config(3, 1, 2, 3, until="tomorrow"), NOW)
-    assert stop is not None
-    assert stop.retryable
-    assert "ProviderConfig n/default lets no more than 3 of the objects that hold data" in stop.message
-    assert CONFIRM in stop.message
-    assert "to a time to come, as 2006-01-02T15:04:05Z (it is 'tomorrow' now)" in stop.message
+    blocked = check_drop_limit(config(3, 1, 2, 3, until="tomorrow"), NOW)
+    assert blocked is not None
+    assert blocked.retryable
+    assert "ProviderConfig n/default lets no more than 3 of the objects that hold data" in blocked.message
+    assert CONFIRM in blocked.message
+    assert "to a time to come, as 2006-01-02T15:04:05Z (it is 'tomorrow' now)" in blocked.message
 
 
 def test_zero_cap_message_does_not_suggest_waiting() -> None:
-    stop = check_drop_limit(config(0), NOW)
-    assert stop is not None
-    assert "by itself" not in stop.message
-    assert CONFIRM in stop.message
+    blocked = check_drop_limit(config(0), NOW)
+    assert blocked is not None
+    assert "by itself" not in blocked.message
+    assert CONFIRM in blocked.message
 
 
-def capped(cap: int, kind: str = "Database", until: str | None = None) -> World:
-    world = World(Fuse(0, done=False), kind)
-    world.provide({CONFIRM: until} if until else {}, deletion={"maxPerHour": cap})
-    return world
+def env_with_cap(cap: int, kind: str = "Database", until: str | None = None) -> ReconcilerEnv:
+    env = ReconcilerEnv(CrashPoint(0, done=False), kind)
+    env.update_provider({CONFIRM: until} if until else {}, deletion={"maxPerHour": cap})
+    return env
 
 
-async def deleted(world: World) -> World:
+async def create_and_delete(env: ReconcilerEnv) -> ReconcilerEnv:
     """Create the resource, delete it and reconcile once."""
-    await world.settle()
-    world.delete()
+    await env.settle()
+    env.delete()
     with suppress(RetryableError):
-        await world.process()(world.key)
-    return world
+        await env.new_reconciler()(env.key)
+    return env
 
 
 async def test_a_drop_is_counted() -> None:
-    world = await deleted(capped(2))
-    assert not world.alive
-    assert len(world.recent_drops) == 1
+    env = await create_and_delete(env_with_cap(2))
+    assert not env.exists
+    assert len(env.recent_drops) == 1
 
 
 @pytest.mark.parametrize("kind", ["Warehouse"])
 async def test_kind_without_data_is_not_counted(kind: str) -> None:
-    world = await deleted(capped(0, kind))
-    assert not world.alive
-    assert not world.recent_drops
+    env = await create_and_delete(env_with_cap(0, kind))
+    assert not env.exists
+    assert not env.recent_drops
 
 
 async def test_drop_beyond_cap_sends_nothing_and_records_no_intent() -> None:
-    world = await deleted(capped(0))
-    assert world.alive
-    assert world.reason == "DeleteBlocked"
-    assert not world.answers("DROP")
-    assert "intent" not in world.claims[0]
+    env = await create_and_delete(env_with_cap(0))
+    assert env.exists
+    assert env.reason == "DeleteBlocked"
+    assert not env.results("DROP")
+    assert "intent" not in env.claims[0]
 
 
 async def test_cap_uses_live_status_when_cache_is_stale() -> None:
-    world = capped(1)
-    await world.settle()
-    world.delete()
-    process = world.process()
-    now = world.kube.clock.isoformat()
-    world.kube.objects["providerconfigs", "n", "default"]["status"] = {"recentDrops": [now]}
+    env = env_with_cap(1)
+    await env.settle()
+    env.delete()
+    reconciler = env.new_reconciler()
+    now = env.kube.clock.isoformat()
+    env.kube.objects["providerconfigs", "n", "default"]["status"] = {"recentDrops": [now]}
     with suppress(RetryableError):
-        await process(world.key)
-    assert not world.answers("DROP")
-    assert world.recent_drops == [now]
+        await reconciler(env.key)
+    assert not env.results("DROP")
+    assert env.recent_drops == [now]
 
 
 async def test_confirmed_drops_bypass_cap_and_are_not_recorded() -> None:
-    world = await deleted(capped(0, until="2026-11-30T12:30:00Z"))
-    assert not world.alive
-    assert not world.recent_drops
+    env = await create_and_delete(env_with_cap(0, until="2026-11-30T12:30:00Z"))
+    assert not env.exists
+    assert not env.recent_drops
 
 
 async def test_rejected_drop_is_not_counted() -> None:
-    world = capped(1)
-    await world.settle()
-    world.delete()
-    world.snowflake.refuse("DROP", SnowflakeError("no", number=3001, sqlstate="42501"))
+    env = env_with_cap(1)
+    await env.settle()
+    env.delete()
+    env.snowflake.reject("DROP", SnowflakeError("no", number=3001, sqlstate="42501"))
     with suppress(RetryableError):
-        await world.process()(world.key)
-    assert world.alive
-    assert not world.recent_drops
+        await env.new_reconciler()(env.key)
+    assert env.exists
+    assert not env.recent_drops
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_never_leaves_drop_uncounted(done: bool) -> None:
-    async def story(world: World) -> None:
-        world.provide(deletion={"maxPerHour": 3})
-        await world.settle()
-        world.delete()
-        await world.settle()
-        assert not world.alive
-        assert world.answers("DROP").count("ok") == 1
-        assert 1 <= len(world.recent_drops) <= 2
+    async def scenario(env: ReconcilerEnv) -> None:
+        env.update_provider(deletion={"maxPerHour": 3})
+        await env.settle()
+        env.delete()
+        await env.settle()
+        assert not env.exists
+        assert env.results("DROP").count("ok") == 1
+        assert 1 <= len(env.recent_drops) <= 2
 
-    assert await each_death(story, done=done, kind="Database") > 15
+    assert await crash_at_each_request(scenario, done=done, kind="Database") > 15
 
 
 async def test_provider_default_applies_without_deletion_policy() -> None:
-    for policy, stays in ((None, True), ("Delete", False), ("Orphan", True)):
-        world = World(Fuse(0, done=False), "Database", {"deletionPolicy": policy} if policy else {})
-        world.provide(deletion={"default": "Orphan"})
-        await deleted(world)
-        assert not world.alive
-        assert ("W" in world.snowflake.rows) == stays
+    for policy, retained in ((None, True), ("Delete", False), ("Orphan", True)):
+        env = ReconcilerEnv(CrashPoint(0, done=False), "Database", {"deletionPolicy": policy} if policy else {})
+        env.update_provider(deletion={"default": "Orphan"})
+        await create_and_delete(env)
+        assert not env.exists
+        assert ("W" in env.snowflake.rows) == retained
 
 
 async def test_invalid_abandon_dependents_value_blocks_drop() -> None:
-    world = World(Fuse(0, done=False), kind="Warehouse")
-    await world.settle()
-    world.provide({"freehold.dev/abandon-dependents": "True"})
-    world.delete()
-    await world.settle()
-    assert (world.reason_of(world.key), world.answers("DROP")) == ("DeleteBlocked", [])
+    env = ReconcilerEnv(CrashPoint(0, done=False), kind="Warehouse")
+    await env.settle()
+    env.update_provider({"freehold.dev/abandon-dependents": "True"})
+    env.delete()
+    await env.settle()
+    assert (env.reason_of(env.key), env.results("DROP")) == ("DeleteBlocked", [])
 
 
 @pytest.mark.parametrize(
-    "wish",
+    "settings",
     [
         {"deletion": {"default": "Orphan"}},
         {"deletion": {"maxPerHour": 0}},
         {"annotations": {"freehold.dev/abandon-dependents": "true"}},
     ],
 )
-async def test_provider_deletion_settings_apply_despite_stale_cache(wish: dict[str, Any]) -> None:
-    world = World(Fuse(0, done=False), "Database")
-    await world.settle()
-    world.delete()
-    process = world.process()
-    world.provide(**wish)
+async def test_provider_deletion_settings_apply_despite_stale_cache(settings: dict[str, Any]) -> None:
+    env = ReconcilerEnv(CrashPoint(0, done=False), "Database")
+    await env.settle()
+    env.delete()
+    reconciler = env.new_reconciler()
+    env.update_provider(**settings)
     with suppress(RetryableError):
-        await process(world.key)
-    assert not world.answers("DROP")
-    assert "W" in world.snowflake.rows
+        await reconciler(env.key)
+    assert not env.results("DROP")
+    assert "W" in env.snowflake.rows
 
 
 async def test_dependents_are_abandoned_without_a_statement() -> None:
     spec: dict[str, Any] = {"paused": True, "deletionPolicy": "Delete"}
-    world = World(Fuse(0, done=False), "Database")
-    await world.settle()
-    sent = list(world.snowflake.sent)
-    world.kube.objects[world.place]["spec"] |= spec
-    world.provide({"freehold.dev/abandon-dependents": "true"})
-    world.delete()
-    await world.process()(world.key)
-    assert not world.alive
-    assert not world.claims
-    assert world.snowflake.sent == sent
-    assert "W" in world.snowflake.rows
+    env = ReconcilerEnv(CrashPoint(0, done=False), "Database")
+    await env.settle()
+    sent = list(env.snowflake.sent)
+    env.kube.objects[env.store_key]["spec"] |= spec
+    env.update_provider({"freehold.dev/abandon-dependents": "true"})
+    env.delete()
+    await env.new_reconciler()(env.key)
+    assert not env.exists
+    assert not env.claims
+    assert env.snowflake.sent == sent
+    assert "W" in env.snowflake.rows

@@ -16,7 +16,7 @@ from tests.harness.memory import MemoryKube
 
 EARLY = datetime(2026, 11, 30, 12, tzinfo=UTC)
 LATE = EARLY + timedelta(minutes=1)
-WITHIN = timedelta(minutes=11)
+ATTEMPT_WINDOW = timedelta(minutes=11)
 IDENTITY = Identity("R.A", "DATABASE", Name(("D",)))
 
 
@@ -26,42 +26,44 @@ def store() -> ClaimStore:
 
 
 @pytest.fixture
-async def holding(store: ClaimStore) -> ClaimHandle:
+async def claim_handle(store: ClaimStore) -> ClaimHandle:
     holder = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="db", uid="u")
     return ClaimHandle(store, await store.create(new_claim(IDENTITY, "O.A", holder)))
 
 
-async def test_attempt_is_pending_until_outcome_is_written(holding: ClaimHandle) -> None:
-    await holding.begin_attempt(EARLY, WITHIN)
-    assert holding.spec.mark == CreateAttempt(attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent")
+async def test_attempt_is_pending_until_outcome_is_written(claim_handle: ClaimHandle) -> None:
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
+    assert claim_handle.spec.mark == CreateAttempt(attempt=1, since=EARLY, until=EARLY + ATTEMPT_WINDOW, outcome="sent")
 
 
-async def test_pending_window_spans_oldest_to_latest_attempt(holding: ClaimHandle) -> None:
-    await holding.begin_attempt(EARLY, WITHIN)
-    await holding.begin_attempt(LATE, WITHIN)
-    assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=LATE + WITHIN, outcome="sent")
+async def test_pending_window_spans_oldest_to_latest_attempt(claim_handle: ClaimHandle) -> None:
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
+    await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
+    assert claim_handle.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=LATE + ATTEMPT_WINDOW, outcome="sent")
 
 
-async def test_rejected_attempt_leaves_nothing_pending(holding: ClaimHandle) -> None:
-    before = holding.spec.mark
-    await holding.begin_attempt(EARLY, WITHIN)
-    await holding.record_failed_attempt(before)
-    assert holding.spec.mark == CreateAttempt(attempt=1, outcome="refused")
-    assert not holding.spec.in_flight
+async def test_rejected_attempt_leaves_nothing_pending(claim_handle: ClaimHandle) -> None:
+    before = claim_handle.spec.mark
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
+    await claim_handle.record_failed_attempt(before)
+    assert claim_handle.spec.mark == CreateAttempt(attempt=1, outcome="refused")
+    assert not claim_handle.spec.in_flight
 
 
-async def test_rejected_attempt_keeps_earlier_attempt_pending(holding: ClaimHandle) -> None:
-    await holding.begin_attempt(EARLY, WITHIN)
-    before = holding.spec.mark
-    await holding.begin_attempt(LATE, WITHIN)
-    await holding.record_failed_attempt(before)
-    assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=EARLY + WITHIN, outcome="refused")
+async def test_rejected_attempt_keeps_earlier_attempt_pending(claim_handle: ClaimHandle) -> None:
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
+    before = claim_handle.spec.mark
+    await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
+    await claim_handle.record_failed_attempt(before)
+    assert claim_handle.spec.mark == CreateAttempt(
+        attempt=2, since=EARLY, until=EARLY + ATTEMPT_WINDOW, outcome="refused"
+    )
 
 
-async def test_recording_ownership_clears_attempt_and_intent(holding: ClaimHandle, store: ClaimStore) -> None:
-    await holding.begin_attempt(EARLY, WITHIN)
-    await holding.record_intent("DROP", EARLY)
-    await holding.record_ownership("created", Observation({"created_on": LATE}), "R", LATE)
+async def test_recording_ownership_clears_attempt_and_intent(claim_handle: ClaimHandle, store: ClaimStore) -> None:
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
+    await claim_handle.record_intent("DROP", EARLY)
+    await claim_handle.record_ownership("created", Observation({"created_on": LATE}), "R", LATE)
     stored = await store.read(IDENTITY.hash)
     assert stored is not None
     assert stored.spec.evidence is not None
@@ -70,11 +72,11 @@ async def test_recording_ownership_clears_attempt_and_intent(holding: ClaimHandl
     assert not stored.spec.in_flight
 
 
-async def test_stale_handle_cannot_write(holding: ClaimHandle, store: ClaimStore) -> None:
+async def test_stale_handle_cannot_write(claim_handle: ClaimHandle, store: ClaimStore) -> None:
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
-    await holding.begin_attempt(EARLY, WITHIN)
+    await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     with pytest.raises(Conflict):
-        await ClaimHandle(store, claim).begin_attempt(LATE, WITHIN)
+        await ClaimHandle(store, claim).begin_attempt(LATE, ATTEMPT_WINDOW)
     with pytest.raises(Conflict):
         await ClaimHandle(store, claim).release()

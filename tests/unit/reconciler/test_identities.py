@@ -20,25 +20,25 @@ from freehold_controllers.reconciler.managed import ManagedResource
 from freehold_controllers.reconciler.outcome import ReconcileError
 from freehold_controllers.reconciler.ownership import HeldClaims, acquire_claims
 from tests.harness.declarations import ALL_KINDS, GRANT, OWNERSHIP, ROLE_ASSIGNMENT, TABLE
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 NOON = datetime(2026, 11, 30, 12, tzinfo=UTC)
 EVIDENCE = OwnershipProof(how="created", created_on=NOON, role="R", time=NOON)
-ME = Holder(group="snowflake.freehold.dev", kind="Grant", namespace="n", name="g", uid="u")
+HOLDER = Holder(group="snowflake.freehold.dev", kind="Grant", namespace="n", name="g", uid="u")
 SELECT, INSERT = (
     Identity("R.A", "GRANT", grant(privilege, object_part("TABLE", "D", "S", "T"), object_part("ROLE", "READER")))
     for privilege in ("SELECT", "INSERT")
 )
-SELECT_ELSEWHERE = Identity("R.B", "GRANT", SELECT.name)
+SELECT_IN_OTHER_ACCOUNT = Identity("R.B", "GRANT", SELECT.name)
 TABLE_T, TABLE_U = (Identity("R.A", "TABLE", Name(("D", "S", name))) for name in "TU")
 
 
 def claim(identity: Identity, **parts: Any) -> Claim:
-    spec = new_claim(identity, "O.A", ME).spec.model_copy(update=parts)
+    spec = new_claim(identity, "O.A", HOLDER).spec.model_copy(update=parts)
     return Claim(identity.hash, "1", "u", NOON, spec)
 
 
-SURPLUS = [
+STALE_CLAIM_CASES = [
     # id, claims, desired identities, expected stale claims (idle, bound, pinned)
     ("all are wanted", [claim(SELECT), claim(INSERT, evidence=EVIDENCE)], [SELECT, INSERT], ((), (), ())),
     ("a slot that was never filled", [claim(INSERT)], [SELECT], ((INSERT,), (), ())),
@@ -55,119 +55,128 @@ SURPLUS = [
         [SELECT],
         ((INSERT,), (), ()),
     ),
-    ("a slot elsewhere", [claim(SELECT_ELSEWHERE, evidence=EVIDENCE)], [SELECT], ((), (), (SELECT_ELSEWHERE,))),
+    (
+        "a slot elsewhere",
+        [claim(SELECT_IN_OTHER_ACCOUNT, evidence=EVIDENCE)],
+        [SELECT],
+        ((), (), (SELECT_IN_OTHER_ACCOUNT,)),
+    ),
     ("another object", [claim(TABLE_U, evidence=EVIDENCE)], [TABLE_T], ((), (), (TABLE_U,))),
     ("another object that was never made", [claim(TABLE_U)], [TABLE_T], ((TABLE_U,), (), ())),
 ]
 
 
-@pytest.mark.parametrize(("held", "wanted", "expected"), [pytest.param(*row[1:], id=row[0]) for row in SURPLUS])
+@pytest.mark.parametrize(
+    ("existing", "desired", "expected"), [pytest.param(*row[1:], id=row[0]) for row in STALE_CLAIM_CASES]
+)
 def test_stale_claims_are_classified_by_state(
-    held: list[Claim], wanted: list[Identity], expected: tuple[tuple[Identity, ...], ...]
+    existing: list[Claim], desired: list[Identity], expected: tuple[tuple[Identity, ...], ...]
 ) -> None:
-    found = find_stale_claims(held, wanted)
-    hashes = tuple(tuple(each.name for each in claims) for claims in (found.unused, found.bound, found.pinned))
+    result = find_stale_claims(existing, desired)
+    hashes = tuple(tuple(each.name for each in claims) for claims in (result.unused, result.bound, result.pinned))
     assert hashes == tuple(tuple(each.hash for each in claims) for claims in expected)
 
 
-class Place(World):
+class ClaimsEnv(ReconcilerEnv):
     """A reconciler environment with a Schema `s` for grants to refer to."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        super().__init__(Fuse(0, done=False))
+        super().__init__(CrashPoint(0, done=False))
         for module in ("freehold.resolve", "freehold.claim_liveness", "freehold_controllers.reconciler.inventory"):
             monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
         self.kube.put(KINDS["Schema"].resource.path, "s", "n", spec={"name": "S", "databaseName": "D"})
-        self.reconciler = self.process()
+        self.reconciler = self.new_reconciler()
 
     def managed(self, kind: Kind, name: str, /, **spec: Any) -> ManagedResource:
         return ManagedResource.parse(self.kube.put(kind.resource.path, name, "n", spec=spec), kind)
 
-    def limit(self, **lists: Any) -> None:
+    def restrict(self, **allowlists: Any) -> None:
         """Restrict the ProviderConfig's allowlists and restart the reconciler to pick them up."""
-        self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["spec"].update(lists)
-        self.reconciler = self.process()
+        self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["spec"].update(allowlists)
+        self.reconciler = self.new_reconciler()
 
     def grant(self, *privileges: str, name: str = "g") -> ManagedResource:
         return self.managed(
             GRANT, name, privileges=list(privileges), schemaRef={"name": "s"}, tableName="T", roleName="READER"
         )
 
-    async def hold(self, managed: ManagedResource) -> HeldClaims:
-        services = self.reconciler._deps
-        resolved = await naming.resolve_names(services, managed)
-        login = await services.connector.login(managed.key, *managed.provider, deleting=False)
-        return await acquire_claims(services, managed, naming.verified_identities(resolved, login), login.account.name)
+    async def acquire(self, managed: ManagedResource) -> HeldClaims:
+        dependencies = self.reconciler._deps
+        resolved = await naming.resolve_names(dependencies, managed)
+        login = await dependencies.connector.login(managed.key, *managed.provider, deleting=False)
+        return await acquire_claims(
+            dependencies, managed, naming.verified_identities(resolved, login), login.account.name
+        )
 
-    async def stop(self, managed: ManagedResource) -> tuple[str, str]:
+    async def acquire_error(self, managed: ManagedResource) -> tuple[str, str]:
         """Return the reason and message of the error that acquiring the claims raises."""
-        with pytest.raises(ReconcileError) as stopped:
-            await self.hold(managed)
-        return stopped.value.blocked.reason, stopped.value.blocked.message
+        with pytest.raises(ReconcileError) as raised:
+            await self.acquire(managed)
+        return raised.value.blocked.reason, raised.value.blocked.message
 
     @property
-    def held(self) -> dict[str, str]:
+    def holders(self) -> dict[str, str]:
         """Holder name by privilege."""
         return {each["identity"]["fqn"].split(" ON ")[0]: each["holder"]["name"] for each in self.claims}
 
 
 @pytest.fixture
-def place(monkeypatch: pytest.MonkeyPatch) -> Place:
-    return Place(monkeypatch)
+def env(monkeypatch: pytest.MonkeyPatch) -> ClaimsEnv:
+    return ClaimsEnv(monkeypatch)
 
 
 def fqns(claims: Sequence[Any]) -> list[str]:
     return [each.spec.identity.fqn.split(" ON ")[0] for each in claims]
 
 
-async def test_all_claims_are_acquired_in_sorted_order(place: Place) -> None:
-    owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
+async def test_all_claims_are_acquired_in_sorted_order(env: ClaimsEnv) -> None:
+    owned = await env.acquire(env.grant("SELECT", "INSERT", "DELETE"))
     assert [each.spec.identity.identity for each in owned.handles] == sorted(
         each.spec.identity.identity for each in owned.handles
     )
-    assert place.held == {"SELECT": "g", "INSERT": "g", "DELETE": "g"}
+    assert env.holders == {"SELECT": "g", "INSERT": "g", "DELETE": "g"}
     assert not owned.stale
 
 
-async def test_conflict_on_one_claim_acquires_none(place: Place) -> None:
-    await place.hold(place.grant("INSERT", name="first"))
-    reason, message = await place.stop(place.grant("SELECT", "INSERT", "DELETE", name="second"))
+async def test_conflict_on_one_claim_acquires_none(env: ClaimsEnv) -> None:
+    await env.acquire(env.grant("INSERT", name="first"))
+    reason, message = await env.acquire_error(env.grant("SELECT", "INSERT", "DELETE", name="second"))
     assert reason == "ConflictDetected"
     assert "INSERT ON TABLE" in message
     assert "Grant n/first" in message
-    assert place.held == {"INSERT": "first"}
+    assert env.holders == {"INSERT": "first"}
 
 
-async def test_conflict_on_added_claim_keeps_only_owned_claims(place: Place) -> None:
-    await place.hold(place.grant("INSERT", name="first"))
-    owned = await place.hold(place.grant("SELECT", "DELETE", name="second"))
-    (filled,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
-    await filled._write(evidence=EVIDENCE)
-    reason, _ = await place.stop(place.grant("SELECT", "DELETE", "INSERT", name="second"))
+async def test_conflict_on_added_claim_keeps_only_owned_claims(env: ClaimsEnv) -> None:
+    await env.acquire(env.grant("INSERT", name="first"))
+    owned = await env.acquire(env.grant("SELECT", "DELETE", name="second"))
+    (bound,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
+    await bound._write(evidence=EVIDENCE)
+    reason, _ = await env.acquire_error(env.grant("SELECT", "DELETE", "INSERT", name="second"))
     assert reason == "ConflictDetected"
-    assert place.held == {"INSERT": "first", "SELECT": "second"}
+    assert env.holders == {"INSERT": "first", "SELECT": "second"}
 
 
-async def test_each_claim_has_its_own_proof_of_ownership(place: Place) -> None:
-    owned = await place.hold(place.grant("SELECT", "INSERT"))
+async def test_each_claim_has_its_own_proof_of_ownership(env: ClaimsEnv) -> None:
+    owned = await env.acquire(env.grant("SELECT", "INSERT"))
     await owned.handles[0]._write(evidence=EVIDENCE)
-    again = await place.hold(place.grant("SELECT", "INSERT"))
+    again = await env.acquire(env.grant("SELECT", "INSERT"))
     assert [each.spec.evidence for each in again.handles] == [EVIDENCE, None]
 
 
-async def test_removed_identity_is_released_or_returned_for_revoke(place: Place) -> None:
-    owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
-    (filled,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
-    await filled._write(evidence=EVIDENCE)
-    place.learn()
-    owned = await place.hold(place.grant("SELECT"))
+async def test_removed_identity_is_released_or_returned_for_revoke(env: ClaimsEnv) -> None:
+    owned = await env.acquire(env.grant("SELECT", "INSERT", "DELETE"))
+    (bound,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
+    await bound._write(evidence=EVIDENCE)
+    env.sync_claim_index()
+    owned = await env.acquire(env.grant("SELECT"))
     assert fqns(owned.handles) == ["SELECT"]
     assert fqns(owned.stale) == ["INSERT"]
-    assert place.held == {"SELECT": "g", "INSERT": "g"}
+    assert env.holders == {"SELECT": "g", "INSERT": "g"}
 
 
 @pytest.mark.parametrize(
-    ("kind", "spec", "lists", "reason"),
+    ("kind", "spec", "allowlists", "reason"),
     [
         (
             GRANT,
@@ -199,30 +208,30 @@ async def test_removed_identity_is_released_or_returned_for_revoke(place: Place)
     ],
 )
 async def test_binding_must_satisfy_allowlists(
-    place: Place, kind: Kind, spec: dict[str, Any], lists: dict[str, Any], reason: str
+    env: ClaimsEnv, kind: Kind, spec: dict[str, Any], allowlists: dict[str, Any], reason: str
 ) -> None:
-    place.limit(**lists)
-    found, _ = await place.stop(place.managed(kind, "x", **spec))
-    assert found == reason
-    assert not place.claims
+    env.restrict(**allowlists)
+    result, _ = await env.acquire_error(env.managed(kind, "x", **spec))
+    assert result == reason
+    assert not env.claims
 
 
-@pytest.mark.parametrize("there", [True, False])
-async def test_forbidden_reference_does_not_reveal_existence(place: Place, there: bool) -> None:
-    place.limit(allowedRefNamespaces=["platform"])
-    if there:
-        place.kube.put(KINDS["Database"].resource.path, "db", "secret", spec={"name": "D"})
+@pytest.mark.parametrize("exists", [True, False])
+async def test_forbidden_reference_does_not_reveal_existence(env: ClaimsEnv, exists: bool) -> None:
+    env.restrict(allowedRefNamespaces=["platform"])
+    if exists:
+        env.kube.put(KINDS["Database"].resource.path, "db", "secret", spec={"name": "D"})
     spec = {"name": "S", "databaseRef": {"name": "db", "namespace": "secret"}}
-    reason, message = await place.stop(place.managed(KINDS["Schema"], "x", **spec))
+    reason, message = await env.acquire_error(env.managed(KINDS["Schema"], "x", **spec))
     assert reason == "RefNamespaceNotAllowed"
     assert "exist" not in message
 
 
-async def test_owned_object_needs_one_claim_read(place: Place) -> None:
-    managed = place.managed(KINDS["Warehouse"], "x", name="W")
-    owned = await place.hold(managed)
+async def test_owned_object_needs_one_claim_read(env: ClaimsEnv) -> None:
+    managed = env.managed(KINDS["Warehouse"], "x", name="W")
+    owned = await env.acquire(managed)
     await owned.handles[0]._write(evidence=EVIDENCE)
-    asked: list[str] = []
-    place.kube.before = lambda verb, plural, _name: asked.append(f"{verb} {plural}")
-    await place.hold(managed)
-    assert [each for each in asked if "claims" in each] == ["get claims"]
+    requests: list[str] = []
+    env.kube.before_request = lambda verb, plural, _name: requests.append(f"{verb} {plural}")
+    await env.acquire(managed)
+    assert [each for each in requests if "claims" in each] == ["get claims"]

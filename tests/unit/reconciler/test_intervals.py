@@ -11,24 +11,24 @@ from freehold.observation import Depth
 from freehold_controllers.reconciler.provider import ResyncIntervals
 from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.work import Result
-from tests.unit.reconciler.world import Access, Fuse, World
+from tests.unit.reconciler.world import CrashPoint, FakeConnector, ReconcilerEnv
 
 HOUR = 3600.0
 
 
-async def settled(intervals: ResyncIntervals) -> tuple[World, ManagedReconciler]:
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    process = world.process()
-    access = process._deps.connector
-    assert isinstance(access, Access)
-    access.given = intervals
-    return world, process
+async def settled(intervals: ResyncIntervals) -> tuple[ReconcilerEnv, ManagedReconciler]:
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    reconciler = env.new_reconciler()
+    connector = reconciler._deps.connector
+    assert isinstance(connector, FakeConnector)
+    connector.configured_intervals = intervals
+    return env, reconciler
 
 
 async def test_resource_is_requeued_at_resync_interval() -> None:
-    world, process = await settled(ResyncIntervals(resync=timedelta(minutes=1)))
-    assert await process(world.key) == Result(interval=timedelta(minutes=1))
+    env, reconciler = await settled(ResyncIntervals(resync=timedelta(minutes=1)))
+    assert await reconciler(env.key) == Result(interval=timedelta(minutes=1))
 
 
 @pytest.mark.parametrize(
@@ -42,7 +42,7 @@ async def test_resource_is_requeued_at_resync_interval() -> None:
     ],
 )
 async def test_deep_observation_follows_deep_resync_interval(deep: timedelta | None, ago: float, depth: Depth) -> None:
-    world, process = await settled(ResyncIntervals(deep=deep))
-    process._last_deep_observation[world.key] = time.monotonic() - ago
-    found = await world.kube.get(world.path, world.key.name, world.key.namespace)
-    assert process._choose_depth(found) == depth
+    env, reconciler = await settled(ResyncIntervals(deep=deep))
+    reconciler._last_deep_observation[env.key] = time.monotonic() - ago
+    resource = await env.kube.get(env.path, env.key.name, env.key.namespace)
+    assert reconciler._choose_depth(resource) == depth

@@ -5,41 +5,45 @@ from __future__ import annotations
 from freehold.kube.objects import Key
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown
-from tests.chaos.samples import sample
-from tests.harness.rig import Rig
-from tests.model.account import OURS
+from tests.chaos.samples import load_sample
+from tests.harness.rig import ReconcilerRig
+from tests.model.account import OUR_ROLE
 
 
-async def unanswered(rig: Rig, key: Key) -> None:
+async def reconcile_with_lost_response(rig: ReconcilerRig, key: Key) -> None:
     """Reconcile once, executing the first write statement but losing its response."""
 
-    def lose_the_answer(text: str) -> None:
-        rig.before = lambda _text: None
-        rig.sql(text, OURS)
+    def lose_response(text: str) -> None:
+        rig.before_write = lambda _text: None
+        rig.sql(text, OUR_ROLE)
         raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
 
-    rig.before = lose_the_answer
-    await rig.work(key)
+    rig.before_write = lose_response
+    await rig.reconcile(key)
 
 
 async def test_object_typed_by_detail_query_is_dropped_after_lost_create_response() -> None:
-    rig = Rig([f"CREATE ROLE {OURS}", f"GRANT CREATE INTEGRATION, RESOLVE ALL ON ACCOUNT TO ROLE {OURS}"])
-    key = rig.apply("StorageIntegrationAWS", "lake", sample("StorageIntegrationAWS")["spec"])
-    await unanswered(rig, key)
-    assert await rig.work(rig.delete(key)) == ['DROP STORAGE INTEGRATION "LAKE"']
+    rig = ReconcilerRig(
+        [f"CREATE ROLE {OUR_ROLE}", f"GRANT CREATE INTEGRATION, RESOLVE ALL ON ACCOUNT TO ROLE {OUR_ROLE}"]
+    )
+    key = rig.apply("StorageIntegrationAWS", "lake", load_sample("StorageIntegrationAWS")["spec"])
+    await reconcile_with_lost_response(rig, key)
+    assert await rig.reconcile(rig.delete(key)) == ['DROP STORAGE INTEGRATION "LAKE"']
     assert not rig.claims
 
 
 async def test_previous_binding_value_is_not_owned_after_lost_rebind_response() -> None:
-    rig = Rig([f"CREATE ROLE {OURS}", f"GRANT CREATE USER, CREATE NETWORK POLICY ON ACCOUNT TO ROLE {OURS}"])
-    rig.sql("CREATE USER ANNA", OURS)
+    rig = ReconcilerRig(
+        [f"CREATE ROLE {OUR_ROLE}", f"GRANT CREATE USER, CREATE NETWORK POLICY ON ACCOUNT TO ROLE {OUR_ROLE}"]
+    )
+    rig.sql("CREATE USER ANNA", OUR_ROLE)
     for policy in ("OLD", "NEW"):
-        rig.sql(f"CREATE NETWORK POLICY {policy} ALLOWED_IP_LIST = ('127.0.0.1')", OURS)
+        rig.sql(f"CREATE NETWORK POLICY {policy} ALLOWED_IP_LIST = ('127.0.0.1')", OUR_ROLE)
     key = rig.apply("NetworkPolicyAttachment", "a", {"policyName": "OLD", "targetType": "USER", "targetName": "ANNA"})
-    await rig.work(key)
+    await rig.reconcile(key)
     rig.stored(key)["spec"]["policyName"] = "NEW"
-    await unanswered(rig, key)
-    await rig.work(key)
-    assert not rig.trouble(key)
-    rig.sql("ALTER USER ANNA SET NETWORK_POLICY = OLD", OURS)
-    assert await rig.work(rig.delete(key)) == []
+    await reconcile_with_lost_response(rig, key)
+    await rig.reconcile(key)
+    assert not rig.sync_error(key)
+    rig.sql("ALTER USER ANNA SET NETWORK_POLICY = OLD", OUR_ROLE)
+    assert await rig.reconcile(rig.delete(key)) == []

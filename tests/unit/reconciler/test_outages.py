@@ -26,37 +26,37 @@ from freehold_controllers.runtime.process import Manager
 from freehold_controllers.runtime.queue import RETRY_BACKOFF, WorkQueue
 from freehold_controllers.runtime.watches import ReconcileRequest
 from freehold_controllers.runtime.work import PauseGroup
-from tests.unit.reconciler.world import SETTINGS, Fuse, World
+from tests.unit.reconciler.world import SETTINGS, CrashPoint, ReconcilerEnv
 
 OPEN = CircuitOpen("nothing is sent", retry_in=42)
-HELD = PauseGroup(timedelta(seconds=42))
+PAUSED = PauseGroup(timedelta(seconds=42))
 
 
 async def test_open_circuit_pauses_create_and_reports_reason() -> None:
-    world = World(Fuse(0, done=False))
-    world.snowflake.refuse("CREATE", OPEN, times=1)
-    assert await world.process()(world.key) == HELD
-    assert world.conditions["Synced"]["reason"] == "CircuitOpen"
-    assert world.conditions["Synced"]["message"] == "nothing is sent"
-    assert "Stalled" not in world.conditions
-    await world.settle()
-    assert world.snowflake.sent == [("CREATE", "ok")]
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    env.snowflake.reject("CREATE", OPEN, times=1)
+    assert await env.new_reconciler()(env.key) == PAUSED
+    assert env.conditions["Synced"]["reason"] == "CircuitOpen"
+    assert env.conditions["Synced"]["message"] == "nothing is sent"
+    assert "Stalled" not in env.conditions
+    await env.settle()
+    assert env.snowflake.sent == [("CREATE", "ok")]
 
 
 async def test_open_circuit_pauses_deletion() -> None:
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    world.delete()
-    world.snowflake.refuse("DROP", OPEN, times=1)
-    assert await world.process()(world.key) == HELD
-    assert world.conditions["DeleteBlocked"]["message"].startswith("not dropped yet: nothing is sent")
-    assert world.snowflake.rows
-    await world.settle()
-    assert not world.alive
-    assert not world.snowflake.rows
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.delete()
+    env.snowflake.reject("DROP", OPEN, times=1)
+    assert await env.new_reconciler()(env.key) == PAUSED
+    assert env.conditions["DeleteBlocked"]["message"].startswith("not dropped yet: nothing is sent")
+    assert env.snowflake.rows
+    await env.settle()
+    assert not env.exists
+    assert not env.snowflake.rows
 
 
-class Account(SnowflakeClient):
+class FlakyAccount(SnowflakeClient):
     """An account that can be unreachable, with a manual clock.
 
     Attributes:
@@ -77,10 +77,10 @@ class Account(SnowflakeClient):
         self.logins += 1
         if not self.up:
             raise Unreachable("no log-in to h:443", error_class=ErrorClass.TRANSIENT)
-        connection = SimpleNamespace(lost=False, execute=self._answer, close=self._close)
+        connection = SimpleNamespace(lost=False, execute=self._respond, close=self._close)
         return cast("Session", SimpleNamespace(connection=connection))
 
-    async def _answer(self, _statement: Sql, _tag: str, _limit: timedelta | None) -> StatementResult:
+    async def _respond(self, _statement: Sql, _tag: str, _limit: timedelta | None) -> StatementResult:
         self.sent += 1
         return StatementResult((), None)
 
@@ -88,7 +88,7 @@ class Account(SnowflakeClient):
         return
 
 
-class Crowd:
+class FakeController:
     """A work queue with many resources of one ProviderConfig, running on the account's clock.
 
     Attributes:
@@ -97,33 +97,33 @@ class Crowd:
         enqueued: Keys enqueued by the circuit breaker listener.
     """
 
-    def __init__(self, account: Account, count: int) -> None:
+    def __init__(self, account: FlakyAccount, count: int) -> None:
         self.account = account
-        self.passes: Counter[Key] = Counter()
+        self.reconciles: Counter[Key] = Counter()
         self.done: set[Key] = set()
-        lines = FairQueue(WorkerLimits())
-        self.queue = WorkQueue(RETRY_BACKOFF, lines, group=lambda _: SETTINGS.provider, clock=lambda: account.now)
-        self.woken: list[ReconcileRequest] = []
+        fair_queue = FairQueue(WorkerLimits())
+        self.queue = WorkQueue(RETRY_BACKOFF, fair_queue, group=lambda _: SETTINGS.provider, clock=lambda: account.now)
+        self.enqueued: list[ReconcileRequest] = []
         controller = cast("Manager", self)
         account.breakers.add_listener(partial(_on_breaker_change, controller, account, reconciles_configs=True))
         for number in range(count):
             self.queue.add(Key("Warehouse", "n", str(number)))
 
-    def wake(self, wakes: Iterable[ReconcileRequest]) -> None:
-        self.woken += wakes
+    def enqueue(self, wakes: Iterable[ReconcileRequest]) -> None:
+        self.enqueued += wakes
 
-    def release(self, group: str) -> None:
+    def resume_group(self, group: str) -> None:
         self.queue.resume_group(group)
 
     async def work(self) -> None:
         """Process keys until none is ready."""
         while True:
-            turns = []
-            while turn := await self._next():
-                turns.append(turn)
-            if not turns:
+            keys = []
+            while key := await self._next():
+                keys.append(key)
+            if not keys:
                 return
-            await asyncio.gather(*map(self._take_turn, turns))
+            await asyncio.gather(*map(self._reconcile, keys))
 
     async def _next(self) -> Key | None:
         waiting = asyncio.create_task(self.queue.get())
@@ -134,8 +134,8 @@ class Crowd:
         waiting.cancel()
         return None
 
-    async def _take_turn(self, key: Key) -> None:
-        self.passes[key] += 1
+    async def _reconcile(self, key: Key) -> None:
+        self.reconciles[key] += 1
         tag = QueryTag(kind=key.kind, namespace=key.namespace, name=key.name, uid="u")
         try:
             await self.account.query(SETTINGS, keywords("SHOW WAREHOUSES"), tag)
@@ -154,24 +154,24 @@ class Crowd:
 
 
 async def test_one_resource_probes_during_outage_and_all_resume_after_it() -> None:
-    async with Account() as account:
-        crowd = Crowd(account, 500)
-        await crowd.work()
-        await crowd.until(INITIAL_OPEN_SECONDS / 2)
+    async with FlakyAccount() as account:
+        controller = FakeController(account, 500)
+        await controller.work()
+        await controller.until(INITIAL_OPEN_SECONDS / 2)
         assert account.logins == FAILURE_THRESHOLD
-        passes = crowd.passes.total()
+        reconciles = controller.reconciles.total()
 
-        await crowd.until(3600)
+        await controller.until(3600)
         probes = account.logins - FAILURE_THRESHOLD
         assert 3600 / MAX_OPEN_SECONDS <= probes <= 10
-        assert crowd.passes.total() == passes + probes
+        assert controller.reconciles.total() == reconciles + probes
 
         account.up = True
         while not account.sent:
-            await crowd.until(account.now + 1)
-        assert len(crowd.done) == 500
+            await controller.until(account.now + 1)
+        assert len(controller.done) == 500
         # The probing key may run twice because it was in progress when its group was released.
         assert account.sent <= 501
         assert account.logins == FAILURE_THRESHOLD + probes + 1
         # The ProviderConfig is enqueued when the breaker opens and when it closes, to update its status.
-        assert crowd.woken == [(Key("ProviderConfig", *SETTINGS.provider.split("/")), Priority.RETRY)] * 2
+        assert controller.enqueued == [(Key("ProviderConfig", *SETTINGS.provider.split("/")), Priority.RETRY)] * 2

@@ -30,7 +30,7 @@ def test_every_login_and_configuration_error_has_its_reason(error: type[LoginFai
 
 
 @dataclass(frozen=True)
-class Meant:
+class ExpectedOutcome:
     """Expected effect of a Snowflake error on a resource.
 
     Attributes:
@@ -41,46 +41,48 @@ class Meant:
     """
 
     reason: Reason
-    again: Literal["soon", "later", "rarely"]
+    retry: Literal["soon", "later", "rarely"]
     blocks: bool = False
-    passing: bool = False
+    keeps_ready: bool = False
 
 
-MEANT = {
-    ErrorClass.TERMINAL: Meant(Reason.TERMINAL_ERROR, "rarely", blocks=True),
-    ErrorClass.SYNTAX: Meant(Reason.TERMINAL_ERROR, "rarely", blocks=True),
-    ErrorClass.UNSUPPORTED: Meant(Reason.TERMINAL_ERROR, "rarely", blocks=True),
-    ErrorClass.PERMISSION: Meant(Reason.RECONCILE_ERROR, "soon", blocks=True),
-    ErrorClass.MISSING: Meant(Reason.DEPENDENCY_NOT_READY, "soon"),
-    ErrorClass.EXISTS: Meant(Reason.RESOURCE_ALREADY_EXISTS, "rarely", blocks=True),
-    ErrorClass.CONFLICT: Meant(Reason.RECONCILE_ERROR, "soon", blocks=True),
-    ErrorClass.AUTHENTICATION: Meant(Reason.RECONCILE_ERROR, "soon"),
-    ErrorClass.SESSION: Meant(Reason.RECONCILE_ERROR, "soon", passing=True),
-    ErrorClass.THROTTLED: Meant(Reason.RECONCILE_ERROR, "later", passing=True),
-    ErrorClass.TRANSIENT: Meant(Reason.RECONCILE_ERROR, "soon", passing=True),
-    ErrorClass.UNKNOWN: Meant(Reason.RECONCILE_ERROR, "later"),
+EXPECTED_OUTCOMES = {
+    ErrorClass.TERMINAL: ExpectedOutcome(Reason.TERMINAL_ERROR, "rarely", blocks=True),
+    ErrorClass.SYNTAX: ExpectedOutcome(Reason.TERMINAL_ERROR, "rarely", blocks=True),
+    ErrorClass.UNSUPPORTED: ExpectedOutcome(Reason.TERMINAL_ERROR, "rarely", blocks=True),
+    ErrorClass.PERMISSION: ExpectedOutcome(Reason.RECONCILE_ERROR, "soon", blocks=True),
+    ErrorClass.MISSING: ExpectedOutcome(Reason.DEPENDENCY_NOT_READY, "soon"),
+    ErrorClass.EXISTS: ExpectedOutcome(Reason.RESOURCE_ALREADY_EXISTS, "rarely", blocks=True),
+    ErrorClass.CONFLICT: ExpectedOutcome(Reason.RECONCILE_ERROR, "soon", blocks=True),
+    ErrorClass.AUTHENTICATION: ExpectedOutcome(Reason.RECONCILE_ERROR, "soon"),
+    ErrorClass.SESSION: ExpectedOutcome(Reason.RECONCILE_ERROR, "soon", keeps_ready=True),
+    ErrorClass.THROTTLED: ExpectedOutcome(Reason.RECONCILE_ERROR, "later", keeps_ready=True),
+    ErrorClass.TRANSIENT: ExpectedOutcome(Reason.RECONCILE_ERROR, "soon", keeps_ready=True),
+    ErrorClass.UNKNOWN: ExpectedOutcome(Reason.RECONCILE_ERROR, "later"),
 }
 
 
-def again(stop: Blocked) -> Literal["soon", "later", "rarely"]:
+def retry_speed(blocked: Blocked) -> Literal["soon", "later", "rarely"]:
     """Return how soon the reconciler retries after being blocked."""
-    if not (stop.retryable or stop.reason in RETRYABLE):
+    if not (blocked.retryable or blocked.reason in RETRYABLE):
         return "rarely"
-    return "later" if stop.delay_first_retry else "soon"
+    return "later" if blocked.delay_first_retry else "soon"
 
 
 @pytest.mark.parametrize("kind", ErrorClass, ids=lambda kind: kind.name)
 def test_error_class_determines_reason_and_retry(kind: ErrorClass) -> None:
     error = SnowflakeError("text", number=999999, error_class=kind)
-    stop, deletion = blocked_by_error(error, 'database "X"'), deletion_blocked_by_error(error, 'database "X"')
+    blocked, deletion = blocked_by_error(error, 'database "X"'), deletion_blocked_by_error(error, 'database "X"')
 
-    found = Meant(stop.reason, again(stop), deletion.reason is Reason.DELETE_BLOCKED, stop.keeps_ready)
-    assert found == MEANT[kind]
+    actual = ExpectedOutcome(
+        blocked.reason, retry_speed(blocked), deletion.reason is Reason.DELETE_BLOCKED, blocked.keeps_ready
+    )
+    assert actual == EXPECTED_OUTCOMES[kind]
     assert deletion.reason in (Reason.DELETE_BLOCKED, Reason.DELETING)
-    assert again(deletion) == again(stop)
+    assert retry_speed(deletion) == retry_speed(blocked)
     deletion = deletion_blocked(deletion, read_only=False)
     assert not deletion.keeps_ready
-    assert stop.message == 'database "X": Snowflake says 999999: text'
+    assert blocked.message == 'database "X": Snowflake says 999999: text'
     assert deletion.message.startswith('not dropped yet: database "X": Snowflake says 999999: text. To delete')
 
 
@@ -90,14 +92,16 @@ def test_unreachable_account_keeps_ready_condition() -> None:
 
 
 @pytest.mark.parametrize("error", REPORTED, ids=lambda each: each.__name__)
-@pytest.mark.parametrize("stops", [blocked_by_error, deletion_blocked_by_error])
+@pytest.mark.parametrize("classify", [blocked_by_error, deletion_blocked_by_error])
 def test_errors_of_provider_in_another_namespace_are_redacted(
-    error: type[LoginFailed | ConfigurationError], stops: Callable[..., Blocked]
+    error: type[LoginFailed | ConfigurationError], classify: Callable[..., Blocked]
 ) -> None:
-    stop = stops(error("key private_key.pem of user CARL [5d0c9e1a-0000-4000-8000-0123456789ab]"), "x", "other/default")
-    assert "CARL" not in stop.message
-    assert "ProviderConfig other/default" in stop.message
-    assert not stop.trace
+    blocked = classify(
+        error("key private_key.pem of user CARL [5d0c9e1a-0000-4000-8000-0123456789ab]"), "x", "other/default"
+    )
+    assert "CARL" not in blocked.message
+    assert "ProviderConfig other/default" in blocked.message
+    assert not blocked.trace
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 
 @pytest.mark.parametrize(
@@ -20,53 +20,53 @@ from tests.unit.reconciler.world import Fuse, World
 async def test_disallowed_role_creates_no_claim_and_sends_nothing(
     allowed_roles: list[str], spec: dict[str, Any], reason: str
 ) -> None:
-    world = World(Fuse(0, done=False), spec=spec)
-    config = world.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec=spec)
+    config = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
     config["spec"]["allowedRoles"] = allowed_roles
-    await world.settle()
-    assert world.reason == reason
-    assert world.snowflake.sent == []
-    assert not [place for place in world.kube.objects if place[0] == "claims"]
+    await env.settle()
+    assert env.reason == reason
+    assert env.snowflake.sent == []
+    assert not [key for key in env.kube.objects if key[0] == "claims"]
 
 
 async def test_object_is_dropped_after_its_kind_is_disallowed() -> None:
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    world.provide(allowedKinds=["Database"])
-    world.delete()
-    await world.settle()
-    assert world.answers("DROP") == ["ok"]
-    assert not world.alive
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.update_provider(allowedKinds=["Database"])
+    env.delete()
+    await env.settle()
+    assert env.results("DROP") == ["ok"]
+    assert not env.exists
 
 
-async def turned(spec: dict[str, Any]) -> World:
+async def edit_during_deletion(spec: dict[str, Any]) -> ReconcilerEnv:
     """Change the spec of a resource during its deletion. Namespace m has its own ProviderConfig."""
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    world.join()
-    world.delete()
-    world.edit(**spec)
-    await world.settle()
-    return world
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.add_second_resource()
+    env.delete()
+    env.edit(**spec)
+    await env.settle()
+    return env
 
 
-ANOTHERS = {"providerRef": {"namespace": "m", "name": "default"}}
+OTHER_PROVIDER = {"providerRef": {"namespace": "m", "name": "default"}}
 
 
 @pytest.mark.parametrize(
-    ("spec", "reason"), [(ANOTHERS, "NamespaceNotAllowed"), ({"useRole": "SYSADMIN"}, "RoleNotAllowed")]
+    ("spec", "reason"), [(OTHER_PROVIDER, "NamespaceNotAllowed"), ({"useRole": "SYSADMIN"}, "RoleNotAllowed")]
 )
 async def test_disallowed_provider_or_role_blocks_drop_but_not_abandon(spec: dict[str, Any], reason: str) -> None:
-    world = await turned(spec)
-    assert world.conditions["DeleteBlocked"]["reason"] == reason
-    world.annotate(abandon_on_delete="true")
-    await world.settle()
-    assert not world.alive
-    assert not world.answers("DROP")
+    env = await edit_during_deletion(spec)
+    assert env.conditions["DeleteBlocked"]["reason"] == reason
+    env.annotate(abandon_on_delete="true")
+    await env.settle()
+    assert not env.exists
+    assert not env.results("DROP")
 
 
 async def test_object_is_dropped_through_another_allowed_provider() -> None:
-    world = await turned(ANOTHERS)
-    world.kube.objects[PROVIDER_CONFIG.path.plural, "m", "default"]["spec"]["allowedNamespaces"] = ["n"]
-    await world.settle()
-    assert world.answers("DROP") == ["ok"]
+    env = await edit_during_deletion(OTHER_PROVIDER)
+    env.kube.objects[PROVIDER_CONFIG.path.plural, "m", "default"]["spec"]["allowedNamespaces"] = ["n"]
+    await env.settle()
+    assert env.results("DROP") == ["ok"]

@@ -25,7 +25,7 @@ def resource(kind: str, name: str, **spec: Any) -> Object:
 
 
 @pytest.mark.parametrize(
-    ("partition", "together"),
+    ("shard", "resources"),
     [
         (54, [resource("Table", "a", **RAW), resource("View", "b", **RAW, providerRef={"name": "other"})]),
         (62, [resource("Task", "a", **RAW)]),
@@ -37,14 +37,14 @@ def resource(kind: str, name: str, **spec: Any) -> Object:
         (19, [resource("SQLStatement", "a", execute=each) for each in "ab"]),
     ],
 )
-def test_resources_of_one_scope_have_a_stable_shard(partition: int, together: list[Object]) -> None:
+def test_resources_of_one_scope_have_a_stable_shard(shard: int, resources: list[Object]) -> None:
     """If these numbers change, an old and a new replica reconcile the same resource during an upgrade."""
-    assert {shard_key(each) for each in together} == {partition}
+    assert {shard_key(each) for each in resources} == {shard}
 
 
 def test_every_scoped_kind_is_sharded_by_its_scope() -> None:
-    inside = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Scope.ACCOUNT]
-    assert not [name for name in inside if not scope_fields(name)]
+    scoped = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Scope.ACCOUNT]
+    assert not [name for name in scoped if not scope_fields(name)]
 
 
 def test_reconcile_stops_if_live_resource_is_in_another_shard() -> None:

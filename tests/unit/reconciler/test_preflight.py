@@ -41,14 +41,14 @@ def test_only_parents_given_by_name_are_checked(kind: Kind, spec: dict[str, Any]
     assert tuple(each.name for each in parents_given_by_name(kind, kind.spec.model_validate(spec))) == expected
 
 
-class Account(SnowflakeClient):
+class PreflightAccount(SnowflakeClient):
     """An account with the given objects, read by a role that can see either everything or only these."""
 
-    def __init__(self, *there: tuple[str, ...], sees_everything: bool, refuses: SnowflakeError | None = None) -> None:
-        self.there = there
+    def __init__(self, *existing: tuple[str, ...], sees_everything: bool, error: SnowflakeError | None = None) -> None:
+        self.existing = existing
         self.sees_everything = sees_everything
-        self.refuses = refuses
-        self.asked: list[tuple[str, ...]] = []
+        self.error = error
+        self.queried: list[tuple[str, ...]] = []
 
     async def observe(
         self,
@@ -61,10 +61,10 @@ class Account(SnowflakeClient):
     ) -> Observation | None:
         assert not details
         assert not_before is None
-        self.asked.append(target.parts)
-        if self.refuses:
-            raise self.refuses
-        return Observation({"created_on": datetime(2026, 1, 1, tzinfo=UTC)}) if target.parts in self.there else None
+        self.queried.append(target.parts)
+        if self.error:
+            raise self.error
+        return Observation({"created_on": datetime(2026, 1, 1, tzinfo=UTC)}) if target.parts in self.existing else None
 
     async def can_see_all_objects(self, *_: Any) -> bool:
         return self.sees_everything
@@ -74,53 +74,53 @@ class Account(SnowflakeClient):
         return self.sees_everything
 
 
-async def look(account: Account) -> Blocked | None:
+async def look(account: PreflightAccount) -> Blocked | None:
     tag = QueryTag(kind="Table", namespace="n", name="x", uid="u")
-    sight = Observer(account, SETTINGS, "R", TABLE, TABLE.target(("D", "S", "T")), tag, frozenset({"x"}))
-    return await check_parents(sight, TABLE.spec.model_validate(BY_NAME))
+    observer = Observer(account, SETTINGS, "R", TABLE, TABLE.target(("D", "S", "T")), tag, frozenset({"x"}))
+    return await check_parents(observer, TABLE.spec.model_validate(BY_NAME))
 
 
 @pytest.mark.parametrize(
-    ("there", "absent", "field"), [((), 'database "D"', "database"), ((("D",),), 'schema "D"."S"', "schema")]
+    ("existing", "absent", "field"), [((), 'database "D"', "database"), ((("D",),), 'schema "D"."S"', "schema")]
 )
-async def test_parent_proved_absent_is_reported(there: tuple[tuple[str, ...], ...], absent: str, field: str) -> None:
-    stop = await look(Account(*there, sees_everything=True))
-    assert stop is not None
-    assert stop.reason == "DependencyNotReady"
-    assert stop.message.startswith(f"{absent} isn't there")
-    assert f"spec.{field}Name" in stop.message
-    assert f"{field}Ref" in stop.message
+async def test_parent_proved_absent_is_reported(existing: tuple[tuple[str, ...], ...], absent: str, field: str) -> None:
+    blocked = await look(PreflightAccount(*existing, sees_everything=True))
+    assert blocked is not None
+    assert blocked.reason == "DependencyNotReady"
+    assert blocked.message.startswith(f"{absent} isn't there")
+    assert f"spec.{field}Name" in blocked.message
+    assert f"{field}Ref" in blocked.message
 
 
 async def test_possibly_invisible_parent_does_not_block() -> None:
-    account = Account(sees_everything=False)
+    account = PreflightAccount(sees_everything=False)
     assert await look(account) is None
-    assert account.asked == [("D",), ("D", "S")]
+    assert account.queried == [("D",), ("D", "S")]
 
 
 async def test_existing_parents_do_not_block() -> None:
-    assert await look(Account(("D",), ("D", "S"), sees_everything=True)) is None
+    assert await look(PreflightAccount(("D",), ("D", "S"), sees_everything=True)) is None
 
 
 async def test_permission_error_does_not_block() -> None:
-    account = Account(sees_everything=True, refuses=SnowflakeError("no", number=3001, sqlstate="42501"))
+    account = PreflightAccount(sees_everything=True, error=SnowflakeError("no", number=3001, sqlstate="42501"))
     assert await look(account) is None
-    assert account.asked == [("D",), ("D", "S")]
+    assert account.queried == [("D",), ("D", "S")]
 
 
 async def test_transient_error_is_raised() -> None:
     with pytest.raises(SnowflakeError):
-        await look(Account(sees_everything=True, refuses=SnowflakeError("no", error_class=ErrorClass.TRANSIENT)))
+        await look(PreflightAccount(sees_everything=True, error=SnowflakeError("no", error_class=ErrorClass.TRANSIENT)))
 
 
 async def test_share_is_not_created_without_privilege_to_show_it() -> None:
     kind = KINDS["Share"]
     tag = QueryTag(kind="Share", namespace="n", name="x", uid="u")
 
-    def sight(account: Account) -> Observer:
+    def observer(account: PreflightAccount) -> Observer:
         return Observer(account, SETTINGS, "R", kind, kind.target(("S",)), tag)
 
-    assert await missing_show_privilege(sight(Account(sees_everything=True))) is None
-    stop = await missing_show_privilege(sight(Account(sees_everything=False)))
-    assert stop is not None
-    assert 'GRANT IMPORT SHARE ON ACCOUNT TO ROLE "R"' in stop.message
+    assert await missing_show_privilege(observer(PreflightAccount(sees_everything=True))) is None
+    blocked = await missing_show_privilege(observer(PreflightAccount(sees_everything=False)))
+    assert blocked is not None
+    assert 'GRANT IMPORT SHARE ON ACCOUNT TO ROLE "R"' in blocked.message

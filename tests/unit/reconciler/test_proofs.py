@@ -17,23 +17,23 @@ from freehold.snowflake.errors import SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
 from freehold_controllers.reconciler.remote import ExternalClient
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import BEGIN, SETTINGS, Fuse, MemorySnowflake, World
+from tests.unit.reconciler.world import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
 
 WAREHOUSE = KINDS["Warehouse"]
-EVIDENCE = OwnershipProof(how="created", created_on=BEGIN, role="R", time=BEGIN)
+EVIDENCE = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
 
 
-@pytest.mark.parametrize(("shown", "view"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
-async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, view: Absence) -> None:
+@pytest.mark.parametrize(("shown", "expected"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
+async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, expected: Absence) -> None:
     """For example, a role that can see all other objects is not shown any shares."""
-    world = World(Fuse(0, done=False))
+    env = ReconcilerEnv(CrashPoint(0, done=False))
     kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
-    remote = ExternalClient(world.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
-    assert await remote.observe_ignoring_parent(EVIDENCE) is view
+    client = ExternalClient(env.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
+    assert await client.observe_ignoring_parent(EVIDENCE) is expected
 
 
-class Blind(MemorySnowflake):
+class NoVisibilityAccount(MemorySnowflake):
     """An account in which the role has limited visibility and SHOW returns nothing."""
 
     async def observe(self, *_: Any, **__: Any) -> None:
@@ -47,7 +47,7 @@ ROLE, HOLDER = slots.object_part("ROLE", "A"), slots.object_part("ROLE", "R")
 
 
 @pytest.mark.parametrize(
-    ("kind", "slot", "view"),
+    ("kind", "binding", "expected"),
     [
         (
             "GrantPrivilegesToAccountRole",
@@ -64,15 +64,21 @@ ROLE, HOLDER = slots.object_part("ROLE", "A"), slots.object_part("ROLE", "R")
     ],
 )
 async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
-    kind: str, slot: Binding, view: Absence
+    kind: str, binding: Binding, expected: Absence
 ) -> None:
     """SHOW GRANTS TO silently omits roles that the current role cannot see."""
     tag = QueryTag(kind=kind, namespace="n", name="x", uid="u")
-    target = KINDS[kind].target_for(slot)
-    remote = ExternalClient(
-        Blind(Fuse(0, done=False)), SETTINGS, "R", KINDS[kind], target, tag, require_active=lambda: None
+    target = KINDS[kind].target_for(binding)
+    client = ExternalClient(
+        NoVisibilityAccount(CrashPoint(0, done=False)),
+        SETTINGS,
+        "R",
+        KINDS[kind],
+        target,
+        tag,
+        require_active=lambda: None,
     )
-    assert await remote.observe_ignoring_parent(EVIDENCE) is view
+    assert await client.observe_ignoring_parent(EVIDENCE) is expected
 
 
 @pytest.mark.parametrize(
@@ -86,16 +92,16 @@ async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
 async def test_failed_contents_query_blocks_drop_unless_feature_is_unsupported(
     number: int, sqlstate: str, dropped: bool
 ) -> None:
-    world = World(Fuse(0, done=False), "Database")
-    await world.settle()
-    world.delete()
+    env = ReconcilerEnv(CrashPoint(0, done=False), "Database")
+    await env.settle()
+    env.delete()
 
-    def answer(text: str) -> None:
+    def fail(text: str) -> None:
         if text.startswith("SHOW NOTEBOOKS"):
             raise SnowflakeError("no", number=number, sqlstate=sqlstate)
 
-    world.snowflake.before = answer
+    env.snowflake.before = fail
     with suppress(RetryableError):
-        await world.process()(world.key)
-    assert ("W" not in world.snowflake.rows) == dropped
-    assert world.alive != dropped
+        await env.new_reconciler()(env.key)
+    assert ("W" not in env.snowflake.rows) == dropped
+    assert env.exists != dropped

@@ -18,12 +18,12 @@ from freehold_controllers.reconciler.outcome import ReconcileError
 from freehold_controllers.reconciler.provider import Connector, ResyncIntervals, VerifiedLogin
 from freehold_controllers.reconciler.secret import CachedSecret, SecretCache
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
-ASKER = Key("Warehouse", "n", "x")
+REQUESTER = Key("Warehouse", "n", "x")
 
 
-class Told(SecretCache):
+class StubSecrets(SecretCache):
     """Returns one Secret that the test can replace."""
 
     def __init__(self) -> None:
@@ -56,13 +56,13 @@ def config(uid: str = "u", *, account: str = "R.A", role: str | None = "R", **me
     )
 
 
-class Site:
+class ConnectorEnv:
     """A connector with one ProviderConfig and its Secret."""
 
     def __init__(self) -> None:
         self.configs = {("n", "default"): config()}
-        self.secrets = Told()
-        self.providers = Connector(
+        self.secrets = StubSecrets()
+        self.connector = Connector(
             self.configs, self.secrets, DependencyTracker(), LoginPolicy((".snowflakecomputing.com",))
         )
 
@@ -70,30 +70,30 @@ class Site:
         self.configs["n", "default"] = config
 
     async def login(self) -> VerifiedLogin:
-        return await self.providers.login(ASKER, "n", "default")
+        return await self.connector.login(REQUESTER, "n", "default")
 
 
 @pytest.fixture
-def site() -> Site:
-    return Site()
+def env() -> ConnectorEnv:
+    return ConnectorEnv()
 
 
-async def test_terminating_provider_is_usable_without_its_secret(site: Site) -> None:
-    login = await site.login()
-    site.put(config(deletionTimestamp="2026-11-30T13:00:00Z"))
-    site.secrets.secret = CachedSecret(None, None)
-    assert await site.login() == login
+async def test_terminating_provider_is_usable_without_its_secret(env: ConnectorEnv) -> None:
+    login = await env.login()
+    env.put(config(deletionTimestamp="2026-11-30T13:00:00Z"))
+    env.secrets.secret = CachedSecret(None, None)
+    assert await env.login() == login
 
 
-async def test_recreated_provider_does_not_reuse_cached_login(site: Site) -> None:
-    await site.login()
-    site.put(config("v", account="R.B", deletionTimestamp="2026-11-30T13:00:00Z"))
-    assert (await site.login()).account.key == "R.B"
-    assert set(site.providers._logins) == {"v"}
+async def test_recreated_provider_does_not_reuse_cached_login(env: ConnectorEnv) -> None:
+    await env.login()
+    env.put(config("v", account="R.B", deletionTimestamp="2026-11-30T13:00:00Z"))
+    assert (await env.login()).account.key == "R.B"
+    assert set(env.connector._logins) == {"v"}
 
 
 @pytest.mark.parametrize(
-    ("given", "intervals"),
+    ("spec", "intervals"),
     [
         ({}, ResyncIntervals()),
         ({"resyncInterval": "90s"}, ResyncIntervals(resync=timedelta(seconds=90))),
@@ -104,10 +104,10 @@ async def test_recreated_provider_does_not_reuse_cached_login(site: Site) -> Non
         ),
     ],
 )
-def test_intervals_are_read_from_provider(site: Site, given: dict[str, str], intervals: ResyncIntervals) -> None:
-    assert site.providers.intervals("n", "gone") == ResyncIntervals()
-    site.put(Object({"spec": given}))
-    assert site.providers.intervals("n", "default") == intervals
+def test_intervals_are_read_from_provider(env: ConnectorEnv, spec: dict[str, str], intervals: ResyncIntervals) -> None:
+    assert env.connector.intervals("n", "gone") == ResyncIntervals()
+    env.put(Object({"spec": spec}))
+    assert env.connector.intervals("n", "default") == intervals
 
 
 @pytest.mark.parametrize(
@@ -120,76 +120,76 @@ def test_intervals_are_read_from_provider(site: Site, given: dict[str, str], int
 async def test_nothing_is_sent_when_provider_account_differs_or_is_unknown(
     status: dict[str, Any], reason: Reason
 ) -> None:
-    world = World(Fuse(0, done=False))
+    env = ReconcilerEnv(CrashPoint(0, done=False))
     spec = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
-    world.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=spec, status=status)
+    env.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=spec, status=status)
     with pytest.raises(RetryableError, match="ProviderConfig n/default"):
-        await world.process()(world.key)
-    assert world.reason == reason
-    assert not world.snowflake.sent
-    assert not world.claims
+        await env.new_reconciler()(env.key)
+    assert env.reason == reason
+    assert not env.snowflake.sent
+    assert not env.claims
 
 
-@pytest.mark.parametrize(("going", "reason"), [(False, "IdentityChanged"), (True, "AccountChanged")])
-async def test_account_change_blocks_statements_until_reverted(going: bool, reason: str) -> None:
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    if going:
-        world.delete()
-    stored = world.kube.objects["providerconfigs", "n", "default"]
-    before, sent = stored["status"], list(world.snowflake.sent)
+@pytest.mark.parametrize(("deleting", "reason"), [(False, "IdentityChanged"), (True, "AccountChanged")])
+async def test_account_change_blocks_statements_until_reverted(deleting: bool, reason: str) -> None:
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    if deleting:
+        env.delete()
+    stored = env.kube.objects["providerconfigs", "n", "default"]
+    before, sent = stored["status"], list(env.snowflake.sent)
     stored["status"] = {"account": {"key": "R.B", "name": "O.B"}}
-    world.account = Account(key="R.B", name="O.B")
-    process = world.process()
-    world.learn()
+    env.account = Account(key="R.B", name="O.B")
+    reconciler = env.new_reconciler()
+    env.sync_claim_index()
     with suppress(RetryableError):
-        await process(world.key)
-    assert (world.reason, world.snowflake.sent) == (reason, sent)
-    stored["status"], world.account = before, Account(key="R.A", name="O.A")
-    await world.settle()
-    assert world.answers("DROP") == (["ok"] if going else [])
-    assert going or world.reason == "Available"
+        await reconciler(env.key)
+    assert (env.reason, env.snowflake.sent) == (reason, sent)
+    stored["status"], env.account = before, Account(key="R.A", name="O.A")
+    await env.settle()
+    assert env.results("DROP") == (["ok"] if deleting else [])
+    assert deleting or env.reason == "Available"
 
 
-async def test_event_is_suppressed_only_while_provider_awaits_verification(site: Site) -> None:
-    ready = site.configs["n", "default"].status["conditions"][0]
-    for told, brief in (
+async def test_event_is_suppressed_only_while_provider_awaits_verification(env: ConnectorEnv) -> None:
+    ready = env.configs["n", "default"].status["conditions"][0]
+    for conditions, suppressed in (
         ([], True),
         ([{**ready, "observedGeneration": 0}], True),
         ([{**ready, "status": "False"}], False),
     ):
-        site.configs["n", "default"].raw["status"]["conditions"] = told
-        with pytest.raises(ReconcileError) as stopped:
-            await site.login()
-        assert stopped.value.blocked.suppress_event is brief
+        env.configs["n", "default"].raw["status"]["conditions"] = conditions
+        with pytest.raises(ReconcileError) as raised:
+            await env.login()
+        assert raised.value.blocked.suppress_event is suppressed
 
 
-async def test_login_is_reused_when_secret_value_is_unchanged(site: Site) -> None:
-    login = await site.login()
-    site.secrets.secret = CachedSecret("2", {"password": b"one", "another key": b"x"})
-    assert await site.login() == login
+async def test_login_is_reused_when_secret_value_is_unchanged(env: ConnectorEnv) -> None:
+    login = await env.login()
+    env.secrets.secret = CachedSecret("2", {"password": b"one", "another key": b"x"})
+    assert await env.login() == login
 
 
 async def test_changed_secret_value_waits_for_verification_and_keeps_ready(
-    site: Site,
+    env: ConnectorEnv,
 ) -> None:
-    await site.login()
-    site.secrets.secret = CachedSecret("2", {"password": b"two"})
+    await env.login()
+    env.secrets.secret = CachedSecret("2", {"password": b"two"})
     for _ in range(2):
-        with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret") as stopped:
-            await site.login()
-        assert stopped.value.blocked.keeps_ready
-        assert stopped.value.blocked.suppress_event
+        with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret") as raised:
+            await env.login()
+        assert raised.value.blocked.keeps_ready
+        assert raised.value.blocked.suppress_event
 
 
-async def test_unverified_secret_is_not_used_for_first_login(site: Site) -> None:
-    site.secrets.secret = CachedSecret("2", {"password": b"one"})
+async def test_unverified_secret_is_not_used_for_first_login(env: ConnectorEnv) -> None:
+    env.secrets.secret = CachedSecret("2", {"password": b"one"})
     with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret"):
-        await site.login()
+        await env.login()
 
 
-async def test_default_role_is_activated_by_name(site: Site) -> None:
-    site.put(config(role=None))
-    login = await site.login()
+async def test_default_role_is_activated_by_name(env: ConnectorEnv) -> None:
+    env.put(config(role=None))
+    login = await env.login()
     assert login.role == "R"
     assert login.settings.role == "R"

@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 
 async def test_each_new_value_triggers_one_deep_observation() -> None:
-    world = World(Fuse(0, done=False))
-    await world.settle()
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
     depths: list[str] = []
-    observe = world.snowflake.observe
+    observe = env.snowflake.observe
 
-    async def noting(*args: object, **kwargs: object) -> object:
+    async def record_depth(*args: object, **kwargs: object) -> object:
         depths.append(str(args[3]))
         return await observe(*args, **kwargs)  # type: ignore[arg-type]
 
-    world.snowflake.observe = noting  # type: ignore[method-assign,assignment]
-    process = world.process()
-    process._last_deep_observation[world.key] = float("inf")
-    seen: list[list[str]] = []
+    env.snowflake.observe = record_depth  # type: ignore[method-assign,assignment]
+    reconciler = env.new_reconciler()
+    reconciler._last_deep_observation[env.key] = float("inf")
+    history: list[list[str]] = []
     for value in (None, "1", "1", "2", "2"):
-        world.annotate(**({"reconcile_now": value} if value else {}))
-        await process(world.key)
-        seen.append(depths.copy())
+        env.annotate(**({"reconcile_now": value} if value else {}))
+        await reconciler(env.key)
+        history.append(depths.copy())
         depths.clear()
-    assert seen == [["shallow"], ["deep"], ["shallow"], ["deep"], ["shallow"]]
-    assert world.kube.objects[world.place]["status"]["lastHandledReconcileNow"] == "2"
+    assert history == [["shallow"], ["deep"], ["shallow"], ["deep"], ["shallow"]]
+    assert env.kube.objects[env.store_key]["status"]["lastHandledReconcileNow"] == "2"

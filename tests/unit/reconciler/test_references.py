@@ -15,7 +15,7 @@ from freehold_controllers.reconciler.managed import ManagedResource
 from freehold_controllers.reconciler.outcome import ReconcileError
 from freehold_controllers.reconciler.references import resolve_references
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}
 
@@ -30,8 +30,8 @@ def _warehouse(name: str, spec: dict[str, Any], *, deleting: bool = False, **sta
 
 def _ready(status: str = "True", generation: int = 2) -> list[dict[str, Any]]:
     time = "2026-11-30T12:00:00Z"
-    facts = {"type": "Ready", "status": status, "reason": "Because", "message": "", "lastTransitionTime": time}
-    return [{**facts, "observedGeneration": generation}]
+    fields = {"type": "Ready", "status": status, "reason": "Because", "message": "", "lastTransitionTime": time}
+    return [{**fields, "observedGeneration": generation}]
 
 
 async def _resolve(target: Object | None) -> ManagedResource:
@@ -59,9 +59,9 @@ async def _resolve(target: Object | None) -> ManagedResource:
     ],
 )
 async def test_unusable_reference_is_reported(target: Object | None, message: str) -> None:
-    with pytest.raises(ReconcileError) as stopped:
+    with pytest.raises(ReconcileError) as raised:
         await _resolve(target)
-    assert str(stopped.value.blocked.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
+    assert str(raised.value.blocked.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
 
 
 async def test_reference_resolves_to_name_in_snowflake() -> None:
@@ -71,69 +71,69 @@ async def test_reference_resolves_to_name_in_snowflake() -> None:
 
 async def test_self_reference_does_not_wait() -> None:
     spec = {**SPEC, "fallbackWarehouseRef": {"name": "wh"}}
-    asked = []
+    requested = []
 
     async def get(path: ResourceType, _namespace: str, _name: str) -> Object | None:
-        asked.append(path.kind)
+        requested.append(path.kind)
         return PROVIDER
 
     managed = await resolve_references(
         ManagedResource.parse(_warehouse("wh", spec), KINDS["Warehouse"]), "ORG.ACC", get
     )
     assert managed.spec.model_dump()["fallback_warehouse"] == "WH"
-    assert "Warehouse" not in asked
+    assert "Warehouse" not in requested
 
 
 async def test_resolution_sets_condition_without_changing_spec() -> None:
-    world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
-    written = copy.deepcopy(world.kube.objects[world.place]["spec"])
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
+    written = copy.deepcopy(env.kube.objects[env.store_key]["spec"])
     with suppress(RetryableError):
-        await world.process()(world.key)
-    assert _told(world) == (
+        await env.new_reconciler()(env.key)
+    assert _resolved_condition(env) == (
         "False",
         "DependencyNotReady",
         "Warehouse n/other in spec.fallbackWarehouseRef doesn't exist",
     )
     other = {"name": "O"}
     status = {"conditions": _ready(), "account": "O.A"}
-    world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec=other, status=status)
-    await world.process()(world.key)
-    assert _told(world) == ("True", "Available", "what it refers to is ready: Warehouse n/other")
-    assert world.kube.objects[world.place]["spec"] == written
+    env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec=other, status=status)
+    await env.new_reconciler()(env.key)
+    assert _resolved_condition(env) == ("True", "Available", "what it refers to is ready: Warehouse n/other")
+    assert env.kube.objects[env.store_key]["spec"] == written
 
 
-def _told(world: World) -> tuple[str, str, str]:
-    told = world.kube.objects[world.place]["status"]["conditions"]
-    (found,) = (each for each in told if each["type"] == "ReferencesResolved")
-    return found["status"], found["reason"], found["message"]
+def _resolved_condition(env: ReconcilerEnv) -> tuple[str, str, str]:
+    conditions = env.kube.objects[env.store_key]["status"]["conditions"]
+    (condition,) = (each for each in conditions if each["type"] == "ReferencesResolved")
+    return condition["status"], condition["reason"], condition["message"]
 
 
 async def test_resource_stays_ready_while_referenced_resource_updates() -> None:
-    world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     status = {"conditions": _ready(), "account": "O.A"}
-    other = world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
-    await world.process()(world.key)
-    assert world.reason == "Available"
-    world.kube.put(world.path, "other", "n", metadata={"generation": 3}, spec=other.spec, status=status)
+    other = env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
+    await env.new_reconciler()(env.key)
+    assert env.reason == "Available"
+    env.kube.put(env.path, "other", "n", metadata={"generation": 3}, spec=other.spec, status=status)
     with pytest.raises(RetryableError, match="isn't reconciled yet"):
-        await world.process()(world.key)
-    assert world.reason == "Available"
-    assert _told(world)[0] == "False"
-    assert "DependencyNotReady" not in dict(world.events)
+        await env.new_reconciler()(env.key)
+    assert env.reason == "Available"
+    assert _resolved_condition(env)[0] == "False"
+    assert "DependencyNotReady" not in dict(env.events)
 
 
 @pytest.mark.parametrize("stalled", [False, True])
 async def test_resource_is_not_ready_while_referenced_resource_is_stalled(stalled: bool) -> None:
-    world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     (ready,) = _ready()
     failed = [{**ready, "status": "False", "reason": "TerminalError"}, *[{**ready, "type": "Stalled"}] * stalled]
     reasons = []
     for conditions in ([ready], failed, [ready]):
         status = {"conditions": conditions, "account": "O.A"}
-        world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
+        env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
         with suppress(RetryableError):
-            await world.process()(world.key)
-        reasons.append(world.reason)
+            await env.new_reconciler()(env.key)
+        reasons.append(env.reason)
     assert reasons == ["Available", "DependencyNotReady" if stalled else "Available", "Available"]
 
 
@@ -143,7 +143,7 @@ def _chain(**others: dict[str, Any]) -> dict[str, Object]:
 
 
 @pytest.mark.parametrize(
-    ("chain", "circle"),
+    ("chain", "cycle"),
     [
         (_chain(other={**SPEC, "fallbackWarehouseRef": {"name": "wh"}}), "wh -> other -> wh"),
         (
@@ -168,16 +168,16 @@ def _chain(**others: dict[str, Any]) -> dict[str, Object]:
     ],
     ids=["two", "three", "another's own", "a gap", "unreadable", "one is ready"],
 )
-async def test_reference_cycle_is_reported(chain: dict[str, Object], circle: str | None) -> None:
+async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str | None) -> None:
     async def get(path: ResourceType, _namespace: str, name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else chain.get(name)
 
-    with pytest.raises(ReconcileError) as stopped:
+    with pytest.raises(ReconcileError) as raised:
         await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
-    named = circle and " -> ".join(f"Warehouse team/{name}" for name in circle.split(" -> "))
-    told = f"waits for this resource in turn ({named}): leave one" if circle else "isn't reconciled yet"
-    assert told in stopped.value.blocked.message
-    assert stopped.value.blocked.suppress_event is not bool(circle)
+    cycle_text = cycle and " -> ".join(f"Warehouse team/{name}" for name in cycle.split(" -> "))
+    told = f"waits for this resource in turn ({cycle_text}): leave one" if cycle else "isn't reconciled yet"
+    assert told in raised.value.blocked.message
+    assert raised.value.blocked.suppress_event is not bool(cycle)
 
 
 @pytest.mark.parametrize(
@@ -192,20 +192,20 @@ async def test_reference_cycle_is_reported(chain: dict[str, Object], circle: str
     ],
 )
 async def test_resource_is_not_ready_when_referenced_object_is_lost(reason: str, ready: bool) -> None:
-    world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
+    env = ReconcilerEnv(CrashPoint(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     status = {"conditions": _ready(), "account": "O.A"}
-    world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
-    await world.process()(world.key)
+    env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
+    await env.new_reconciler()(env.key)
     (told,) = _ready("False")
     lost = {**status, "conditions": [{**told, "reason": reason}]}
-    world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=lost)
+    env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=lost)
     with pytest.raises(RetryableError, match=f"isn't ready: {reason}"):
-        await world.process()(world.key)
-    assert (world.reason == "Available") is ready
+        await env.new_reconciler()(env.key)
+    assert (env.reason == "Available") is ready
 
 
-@pytest.mark.parametrize(("schema", "meant"), [("S", True), ("ELSEWHERE", False)])
-async def test_task_reference_must_be_in_same_schema(schema: str, *, meant: bool) -> None:
+@pytest.mark.parametrize(("schema", "allowed"), [("S", True), ("ELSEWHERE", False)])
+async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bool) -> None:
     def task(name: str, schema: str, **spec: Any) -> Object:
         body = {"databaseName": "D", "schemaName": schema, "name": name.upper(), "sqlStatement": "SELECT 1", **spec}
         metadata = {"name": name, "namespace": "team", "uid": "u", "generation": 2, "resourceVersion": "1"}
@@ -216,9 +216,9 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, meant: bool
         return PROVIDER if path.kind == "ProviderConfig" else task("root", schema)
 
     managed = ManagedResource.parse(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
-    if meant:
+    if allowed:
         assert (await resolve_references(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
         return
-    with pytest.raises(ReconcileError) as stopped:
+    with pytest.raises(ReconcileError) as raised:
         await resolve_references(managed, "ORG.ACC", get)
-    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in stopped.value.blocked.message
+    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in raised.value.blocked.message

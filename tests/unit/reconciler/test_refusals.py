@@ -18,12 +18,12 @@ from freehold_controllers.reconciler.creation import _permission_hint
 from freehold_controllers.reconciler.dropping import explain_drop_error
 from freehold_controllers.reconciler.reconcile import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.work import Result, RetryableError
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 
 @pytest.fixture
-def world() -> World:
-    return World(Fuse(0, done=False))
+def env() -> ReconcilerEnv:
+    return ReconcilerEnv(CrashPoint(0, done=False))
 
 
 IN_USE = SnowflakeError("Policy P cannot be dropped as it is associated with one or more entities.", number=3531)
@@ -31,7 +31,7 @@ USED = {"ref_database_name": "D", "ref_schema_name": "S", "ref_entity_name": "T"
 
 
 @pytest.mark.parametrize(
-    ("refusal", "uses", "told"),
+    ("error", "uses", "expected"),
     [
         (IN_USE, ({**USED, "ref_column_name": "C"},), 'in use by column "C" of table "D"."S"."T": take it off'),
         (IN_USE, (), "associated with one or more"),
@@ -40,24 +40,24 @@ USED = {"ref_database_name": "D", "ref_schema_name": "S", "ref_entity_name": "T"
     ],
     ids=["seen", "not seen", "can't be asked", "something else"],
 )
-async def test_rejected_drop_lists_policy_references(refusal: SnowflakeError, uses: Any, told: str) -> None:
+async def test_rejected_drop_lists_policy_references(error: SnowflakeError, uses: Any, expected: str) -> None:
     async def query(_query: Sql) -> tuple[dict[str, str], ...]:
         if isinstance(uses, Exception):
             raise uses
         return tuple(uses)
 
     policy = KINDS["MaskingPolicy"]
-    remote: Any = SimpleNamespace(kind=policy, target=policy.target(("D", "S", "P")), query=query)
+    client: Any = SimpleNamespace(kind=policy, target=policy.target(("D", "S", "P")), query=query)
 
-    assert told in str(await explain_drop_error(remote, refusal))
+    assert expected in str(await explain_drop_error(client, error))
 
 
-def told_by(world: World) -> str:
-    return str(world.conditions["Synced"]["message"])
+def synced_message(env: ReconcilerEnv) -> str:
+    return str(env.conditions["Synced"]["message"])
 
 
 @pytest.mark.parametrize(
-    ("securable", "added", "told"),
+    ("securable", "added", "expected"),
     [
         ("account", "", 'Run GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "R".'),
         ("account", "CREATE WAREHOUSE granted on ACCOUNT.", 'Run GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "R".'),
@@ -65,16 +65,18 @@ def told_by(world: World) -> str:
     ],
     ids=["known by the statement", "named by Snowflake", "something else"],
 )
-async def test_missing_create_privilege_suggests_grant(world: World, securable: str, added: str, told: str) -> None:
+async def test_missing_create_privilege_suggests_grant(
+    env: ReconcilerEnv, securable: str, added: str, expected: str
+) -> None:
     text = f"Insufficient privileges to operate on {securable} 'X'."
     text += added and f" Your primary role R must have {added}"
-    world.snowflake.refuse("CREATE", SnowflakeError(text, number=3001, sqlstate="42501"))
+    env.snowflake.reject("CREATE", SnowflakeError(text, number=3001, sqlstate="42501"))
 
     with pytest.raises(RetryableError):
-        await world.process()(world.key)
+        await env.new_reconciler()(env.key)
 
-    assert told_by(world).endswith(told)
-    assert told_by(world).count("GRANT") <= 1
+    assert synced_message(env).endswith(expected)
+    assert synced_message(env).count("GRANT") <= 1
 
 
 @pytest.mark.parametrize(
@@ -90,14 +92,14 @@ def test_create_privilege_is_granted_on_container(kind: str, parts: tuple[str, .
 
 def test_remedy_names_required_system_role() -> None:
     kind = KINDS["ResourceMonitor"]
-    remote: Any = SimpleNamespace(kind=kind, target=kind.target(("RM",)), role="R")
-    refusal = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
+    client: Any = SimpleNamespace(kind=kind, target=kind.target(("RM",)), role="R")
+    error = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
 
-    assert _permission_hint(remote, refusal).startswith("Only ACCOUNTADMIN may: name it in useRole")
+    assert _permission_hint(client, error).startswith("Only ACCOUNTADMIN may: name it in useRole")
 
 
 @pytest.mark.parametrize(
-    ("privilege", "securable", "helps"),
+    ("privilege", "securable", "remedy"),
     [
         ("EXECUTE TASK", slots.ACCOUNT, "Only ACCOUNTADMIN can grant EXECUTE TASK on the account: set useRole to it"),
         ("EXECUTE AUTO CLASSIFICATION", slots.ACCOUNT, "Only ACCOUNTADMIN can grant"),
@@ -107,53 +109,53 @@ def test_remedy_names_required_system_role() -> None:
     ],
 )
 def test_remedy_names_privileges_only_accountadmin_can_grant(
-    privilege: str, securable: slots.BindingPart, helps: str
+    privilege: str, securable: slots.BindingPart, remedy: str
 ) -> None:
     kind = KINDS["GrantPrivilegesToAccountRole"]
     target = kind.target_for(slots.grant(privilege, securable, slots.object_part("ROLE", "R")))
-    remote: Any = SimpleNamespace(kind=kind, target=target, role="R")
-    refusal = SnowflakeError("Grant not executed: Insufficient privileges.", number=3102, sqlstate="42501")
+    client: Any = SimpleNamespace(kind=kind, target=target, role="R")
+    error = SnowflakeError("Grant not executed: Insufficient privileges.", number=3102, sqlstate="42501")
 
-    assert "MANAGE GRANTS" in refusal.remedy
-    assert _permission_hint(remote, refusal).startswith(helps)
-    assert bool(_permission_hint(remote, refusal)) is bool(helps)
-
-
-async def test_terminal_error_uses_slow_resync_until_spec_changes(world: World) -> None:
-    world.snowflake.refuse("CREATE", SnowflakeError("invalid value", number=1008, sqlstate="22023"), times=1)
-    process = world.process()
-
-    assert await process(world.key) == Result(requeue_after=STALLED_RESYNC_INTERVAL)
-    assert world.reason == "TerminalError"
-    assert not world.snowflake.rows
-
-    world.edit(comment="mended")
-    assert await process(world.key) == Result()
-    assert world.reason == "Available"
+    assert "MANAGE GRANTS" in error.remedy
+    assert _permission_hint(client, error).startswith(remedy)
+    assert bool(_permission_hint(client, error)) is bool(remedy)
 
 
-async def test_terminal_error_does_not_affect_other_resources(world: World) -> None:
-    other = Key(world.kind, "n", "other")
-    spec = {**world.kube.objects[world.place]["spec"], "name": "OTHER"}
-    world.kube.put(world.path, other.name, other.namespace, metadata={"generation": 1}, spec=spec)
-    world.snowflake.refuse('CREATE WAREHOUSE "W"', SnowflakeError("syntax error", number=1003, sqlstate="42000"))
-    process = world.process()
+async def test_terminal_error_uses_slow_resync_until_spec_changes(env: ReconcilerEnv) -> None:
+    env.snowflake.reject("CREATE", SnowflakeError("invalid value", number=1008, sqlstate="22023"), times=1)
+    reconciler = env.new_reconciler()
+
+    assert await reconciler(env.key) == Result(requeue_after=STALLED_RESYNC_INTERVAL)
+    assert env.reason == "TerminalError"
+    assert not env.snowflake.rows
+
+    env.edit(comment="mended")
+    assert await reconciler(env.key) == Result()
+    assert env.reason == "Available"
+
+
+async def test_terminal_error_does_not_affect_other_resources(env: ReconcilerEnv) -> None:
+    other = Key(env.kind, "n", "other")
+    spec = {**env.kube.objects[env.store_key]["spec"], "name": "OTHER"}
+    env.kube.put(env.path, other.name, other.namespace, metadata={"generation": 1}, spec=spec)
+    env.snowflake.reject('CREATE WAREHOUSE "W"', SnowflakeError("syntax error", number=1003, sqlstate="42000"))
+    reconciler = env.new_reconciler()
 
     for _ in range(20):
-        await process(world.key)
-    assert await process(other) == Result()
+        await reconciler(env.key)
+    assert await reconciler(other) == Result()
 
-    assert (world.reason, world.reason_of(other)) == ("TerminalError", "Available")
+    assert (env.reason, env.reason_of(other)) == ("TerminalError", "Available")
 
 
-@pytest.mark.parametrize(("number", "slowly"), [(999999, True), (390701, True), (3001, False), (604, False)])
-async def test_unknown_and_throttling_errors_delay_first_retry(world: World, number: int, slowly: bool) -> None:
-    world.snowflake.refuse("CREATE", SnowflakeError("no", number=number))
+@pytest.mark.parametrize(("number", "delayed"), [(999999, True), (390701, True), (3001, False), (604, False)])
+async def test_unknown_and_throttling_errors_delay_first_retry(env: ReconcilerEnv, number: int, delayed: bool) -> None:
+    env.snowflake.reject("CREATE", SnowflakeError("no", number=number))
 
-    with pytest.raises(RetryableError) as end:
-        await world.process()(world.key)
+    with pytest.raises(RetryableError) as raised:
+        await env.new_reconciler()(env.key)
 
-    assert end.value.delay_first_retry is slowly
+    assert raised.value.delay_first_retry is delayed
 
 
 @pytest.mark.parametrize(
@@ -168,47 +170,47 @@ async def test_unknown_and_throttling_errors_delay_first_retry(world: World, num
 )
 @pytest.mark.parametrize("at", ["look", "DROP"])
 async def test_outage_during_deletion_delays_drop(
-    world: World, error: SnowflakeError, at: str, monkeypatch: pytest.MonkeyPatch
+    env: ReconcilerEnv, error: SnowflakeError, at: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await world.settle()
-    world.delete()
-    process = world.process()
+    await env.settle()
+    env.delete()
+    reconciler = env.new_reconciler()
 
-    async def look(*_: Any, **__: Any) -> None:
+    async def fail_observe(*_: Any, **__: Any) -> None:
         raise error
 
     with monkeypatch.context() as outage:
         if at == "look":
-            outage.setattr(world.snowflake, "observe", look)
+            outage.setattr(env.snowflake, "observe", fail_observe)
         else:
-            world.snowflake.refuse("DROP", error)
+            env.snowflake.reject("DROP", error)
         with pytest.raises(RetryableError):
-            await process(world.key)
-        assert (world.alive, list(world.snowflake.rows)) == (True, ["W"])
-        assert told_by(world).startswith("not dropped yet: ")
-        world.snowflake.before = lambda _text: None
+            await reconciler(env.key)
+        assert (env.exists, list(env.snowflake.rows)) == (True, ["W"])
+        assert synced_message(env).startswith("not dropped yet: ")
+        env.snowflake.before = lambda _text: None
 
     # This waits until a DROP with a lost response can no longer be in flight.
-    await world.settle()
-    assert (world.alive, list(world.snowflake.rows)) == (False, [])
+    await env.settle()
+    assert (env.exists, list(env.snowflake.rows)) == (False, [])
 
 
-async def test_drop_is_blocked_while_crd_cannot_be_read(world: World) -> None:
-    await world.settle()
-    world.delete()
+async def test_drop_is_blocked_while_crd_cannot_be_read(env: ReconcilerEnv) -> None:
+    await env.settle()
+    env.delete()
 
     def forbid(verb: str, plural: str, _name: str) -> None:
         if plural == "customresourcedefinitions":
             raise Forbidden(403, "Forbidden", f"freehold-account cannot {verb} it")
 
-    world.kube.before = forbid
+    env.kube.before_request = forbid
     with pytest.raises(RetryableError):
-        await world.process()(world.key)
-    assert not world.answers("DROP")
-    assert world.reason == "DeleteBlocked"
-    assert "Let Freehold read CustomResourceDefinition warehouses.snowflake.freehold.dev" in world.message
+        await env.new_reconciler()(env.key)
+    assert not env.results("DROP")
+    assert env.reason == "DeleteBlocked"
+    assert "Let Freehold read CustomResourceDefinition warehouses.snowflake.freehold.dev" in env.message
 
-    world.annotate(abandon_on_delete="true")
-    await world.process()(world.key)
-    assert not world.alive
-    assert world.snowflake.rows
+    env.annotate(abandon_on_delete="true")
+    await env.new_reconciler()(env.key)
+    assert not env.exists
+    assert env.snowflake.rows

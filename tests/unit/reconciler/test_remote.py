@@ -26,11 +26,11 @@ from tests.unit.reconciler.world import SETTINGS
 
 WAREHOUSE = KINDS["Warehouse"]
 TARGET = WAREHOUSE.target(("W",))
-BORN = datetime(2026, 11, 30, tzinfo=UTC)
-RUNNING = {"created_on": BORN, "name": "W", "type": "STANDARD", "state": "STARTED"}
+CREATED_ON = datetime(2026, 11, 30, tzinfo=UTC)
+RUNNING = {"created_on": CREATED_ON, "name": "W", "type": "STANDARD", "state": "STARTED"}
 
 
-class Running(SnowflakeClient):
+class RunningWarehouse(SnowflakeClient):
     """A running warehouse that can reject one statement or ignore SUSPEND."""
 
     def __init__(self, refused: str = "", *, suspends: bool = True) -> None:
@@ -65,12 +65,14 @@ class Running(SnowflakeClient):
 async def change_type(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> None:
     """Execute the steps that change the warehouse type."""
     spec = WAREHOUSE.spec.model_validate({"name": "W", "warehouseType": "SNOWPARK-OPTIMIZED"})
-    seen = Observation(RUNNING)
-    steps = altering.build_alter(WAREHOUSE, TARGET, spec, seen, planning.diff_fields(WAREHOUSE, spec, seen, ()))
-    await _remote(snowflake, kind).run_steps(steps, seen)
+    observation = Observation(RUNNING)
+    steps = altering.build_alter(
+        WAREHOUSE, TARGET, spec, observation, planning.diff_fields(WAREHOUSE, spec, observation, ())
+    )
+    await _external_client(snowflake, kind).run_steps(steps, observation)
 
 
-def _remote(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> ExternalClient:
+def _external_client(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> ExternalClient:
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
     return ExternalClient(snowflake, SETTINGS, "R", kind, TARGET, tag, require_active=lambda: None)
 
@@ -85,7 +87,7 @@ RESUME = "RESUME IF SUSPENDED"
     ids=["nothing", "the change", "the suspension"],
 )
 async def test_warehouse_is_resumed_after_any_failure(refused: str, sent: list[str]) -> None:
-    snowflake = Running(refused)
+    snowflake = RunningWarehouse(refused)
     if refused:
         with pytest.raises(SnowflakeError, match="no"):
             await change_type(snowflake)
@@ -96,26 +98,26 @@ async def test_warehouse_is_resumed_after_any_failure(refused: str, sent: list[s
 
 @pytest.mark.parametrize("limit", [None, timedelta(seconds=300)])
 async def test_statements_use_timeout_of_kind(limit: timedelta | None) -> None:
-    snowflake = Running()
+    snowflake = RunningWarehouse()
     await change_type(snowflake, replace(WAREHOUSE, statement_limit=limit))
     assert snowflake.limits == {limit}
 
 
 async def test_suspend_that_never_takes_effect_is_reported_and_undone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(remote, "STEP_WAIT_TIMEOUT", timedelta(seconds=0.01))
-    snowflake = Running(suspends=False)
+    snowflake = RunningWarehouse(suspends=False)
     with pytest.raises(ReconcileError, match="state STARTED and not yet SUSPENDED"):
         await change_type(snowflake)
     assert snowflake.sent == ["SUSPEND", RESUME]
 
 
 @pytest.mark.parametrize(
-    ("owner", "number", "told"),
+    ("owner", "number", "expected"),
     [("OTHER", 3001, True), ("R", 3001, False), (None, 3001, False), ("OTHER", 1003, False)],
 )
-def test_permission_error_names_new_owner(owner: str | None, number: int, *, told: bool) -> None:
-    mine = _remote(Running())
-    seen = Observation({**RUNNING, "owner": owner})
-    with pytest.raises(SnowflakeError) as refused, mine.explain_owner_errors(seen):
+def test_permission_error_names_new_owner(owner: str | None, number: int, *, expected: bool) -> None:
+    client = _external_client(RunningWarehouse())
+    observation = Observation({**RUNNING, "owner": owner})
+    with pytest.raises(SnowflakeError) as refused, client.explain_owner_errors(observation):
         raise SnowflakeError("Insufficient privileges to operate on warehouse 'W'", number=number, sqlstate="42501")
-    assert ("belongs to role OTHER by now: grant that role to R" in str(refused.value)) is told
+    assert ("belongs to role OTHER by now: grant that role to R" in str(refused.value)) is expected

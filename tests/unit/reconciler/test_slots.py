@@ -22,12 +22,12 @@ from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 from freehold_controllers.reconciler.reconcile import ManagedReconciler
-from tests.unit.reconciler.world import Fuse, MemorySnowflake, World
+from tests.unit.reconciler.world import CrashPoint, MemorySnowflake, ReconcilerEnv
 
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 
-class Stage(MemorySnowflake):
+class StageGrantsAccount(MemorySnowflake):
     """An account with the privileges of role READER on one internal stage, where WRITE requires READ.
 
     Attributes:
@@ -36,11 +36,11 @@ class Stage(MemorySnowflake):
         before_grant: Called when the current time is read, which happens just before a GRANT.
     """
 
-    def __init__(self, fuse: Fuse) -> None:
-        super().__init__(fuse)
+    def __init__(self, crash_point: CrashPoint) -> None:
+        super().__init__(crash_point)
         self.granted: dict[str, dict[str, object]] = {}
         self.order = ("READ", "WRITE")
-        self.between: Callable[[], None] = lambda: None
+        self.before_grant: Callable[[], None] = lambda: None
 
     def grant(self, privilege: str, by: str) -> None:
         self.granted.setdefault(
@@ -54,7 +54,7 @@ class Stage(MemorySnowflake):
             },
         )
 
-    async def answer(self, statement: Sql) -> StatementResult:
+    async def respond(self, statement: Sql) -> StatementResult:
         verb, privilege = re.findall(r"^(GRANT|REVOKE) (\w+) ON STAGE", statement.text)[0]
         first, second = self.order
         early = (verb, privilege) == ("GRANT", second) and first not in self.granted
@@ -66,7 +66,7 @@ class Stage(MemorySnowflake):
             self.grant(privilege, "R")
         elif self.granted.get(privilege, {}).get("granted_by") == "R":
             del self.granted[privilege]
-        self.fuse.after()
+        self.crash_point.after()
         return StatementResult((), "query")
 
     async def observe(
@@ -80,17 +80,17 @@ class Stage(MemorySnowflake):
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
-        self.fuse.before()
+        self.crash_point.before()
         row = kind.find_row(target, self.granted.values())
         return Observation(dict(row), {}, {}) if row else None
 
     async def current_time(self, *_: Any) -> datetime:
-        self.between()
+        self.before_grant()
         return await super().current_time()
 
 
 @dataclass
-class Granting(World):
+class GrantEnv(ReconcilerEnv):
     """A reconciler environment with a resource that grants `privileges` on a stage."""
 
     kind: str = "GrantPrivilegesToAccountRole"
@@ -98,95 +98,95 @@ class Granting(World):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self.stage = self.snowflake = Stage(self.fuse)
+        self.stage = self.snowflake = StageGrantsAccount(self.crash_point)
 
-    def declare(self) -> None:
+    def apply_resource(self) -> None:
         on_stage = {"objectType": "STAGE", "objectName": "D.S.X"}
         spec = {"accountRole": "READER", "privileges": list(self.privileges), "onSchemaObject": on_stage, **self.spec}
         self.kube.put(self.path, "x", "n", metadata={"generation": 1}, spec=spec)
 
-    def process(self) -> ManagedReconciler:
-        found = super().process()
-        self.learn()
-        return found
+    def new_reconciler(self) -> ManagedReconciler:
+        reconciler = super().new_reconciler()
+        self.sync_claim_index()
+        return reconciler
 
-    async def gone(self) -> None:
+    async def delete_and_settle(self) -> None:
         """Delete the resource and reconcile until it is gone or the retries are exhausted."""
         self.delete()
         with suppress(AssertionError):
             await self.settle()
 
 
-def granting(*privileges: str, adopt: bool = False, read_only: bool = False) -> Granting:
-    return Granting(Fuse(0, done=False), privileges=privileges, spec=ADOPT if adopt else {}, read_only=read_only)
+def grant_env(*privileges: str, adopt: bool = False, read_only: bool = False) -> GrantEnv:
+    return GrantEnv(CrashPoint(0, done=False), privileges=privileges, spec=ADOPT if adopt else {}, read_only=read_only)
 
 
 async def test_concurrent_foreign_grant_is_not_owned() -> None:
-    world = granting("READ")
-    world.stage.between = lambda: world.stage.grant("READ", "OTHER")
-    await world.settle()
-    assert world.reason == "ResourceAlreadyExists"
-    await world.gone()
-    assert not world.alive
-    assert world.stage.sent == []
-    assert "READ" in world.stage.granted
+    env = grant_env("READ")
+    env.stage.before_grant = lambda: env.stage.grant("READ", "OTHER")
+    await env.settle()
+    assert env.reason == "ResourceAlreadyExists"
+    await env.delete_and_settle()
+    assert not env.exists
+    assert env.stage.sent == []
+    assert "READ" in env.stage.granted
 
 
 async def test_ineffective_revoke_is_reported_and_not_repeated() -> None:
     """Snowflake reports success although the grant of another grantor remains."""
-    world = granting("READ", adopt=True)
-    world.stage.grant("READ", "OTHER")
-    await world.settle()
-    await world.gone()
-    assert world.alive
-    assert world.reason == "DeleteBlocked"
-    assert "granted by OTHER" in world.message
-    assert world.stage.sent == [("REVOKE READ", "ok")]
+    env = grant_env("READ", adopt=True)
+    env.stage.grant("READ", "OTHER")
+    await env.settle()
+    await env.delete_and_settle()
+    assert env.exists
+    assert env.reason == "DeleteBlocked"
+    assert "granted by OTHER" in env.message
+    assert env.stage.sent == [("REVOKE READ", "ok")]
 
 
 @pytest.mark.parametrize("order", [("READ", "WRITE"), ("WRITE", "READ")])
 async def test_dependent_privileges_are_granted_and_revoked(order: tuple[str, str]) -> None:
-    world = granting("READ", "WRITE")
-    world.stage.order = order
-    await world.settle()
-    assert world.stage.granted.keys() == {"READ", "WRITE"}
-    await world.gone()
-    assert not world.alive
-    assert world.stage.granted == {}
+    env = grant_env("READ", "WRITE")
+    env.stage.order = order
+    await env.settle()
+    assert env.stage.granted.keys() == {"READ", "WRITE"}
+    await env.delete_and_settle()
+    assert not env.exists
+    assert env.stage.granted == {}
 
 
 async def test_read_only_mode_plans_all_grants() -> None:
-    world = granting("READ", "WRITE", read_only=True)
-    await world.settle()
-    assert world.reason == "ReadOnly"
-    assert sorted(each.split(" ON ")[0] for each in world.status["plan"]) == ["GRANT READ", "GRANT WRITE"]
-    assert world.stage.sent == []
+    env = grant_env("READ", "WRITE", read_only=True)
+    await env.settle()
+    assert env.reason == "ReadOnly"
+    assert sorted(each.split(" ON ")[0] for each in env.status["plan"]) == ["GRANT READ", "GRANT WRITE"]
+    assert env.stage.sent == []
 
 
 @pytest.mark.parametrize("done", [False, True])
 async def test_only_removed_privileges_are_revoked_despite_crash(done: bool) -> None:
     for at in itertools.count(1):
-        world = Granting(Fuse(at, done), privileges=("READ",))
-        world.stage.order = ("", "")
-        world.stage.grant("USAGE", "OTHER")
-        await world.settle()
-        world.edit(privileges=["WRITE"])
-        await world.settle()
-        assert world.stage.granted.keys() == {"USAGE", "WRITE"}
-        world.delete()
-        await world.settle()
-        assert world.stage.granted.keys() == {"USAGE"}
-        assert not world.alive
-        assert world.claims == []
-        if not world.fuse.blown:
+        env = GrantEnv(CrashPoint(at, done), privileges=("READ",))
+        env.stage.order = ("", "")
+        env.stage.grant("USAGE", "OTHER")
+        await env.settle()
+        env.edit(privileges=["WRITE"])
+        await env.settle()
+        assert env.stage.granted.keys() == {"USAGE", "WRITE"}
+        env.delete()
+        await env.settle()
+        assert env.stage.granted.keys() == {"USAGE"}
+        assert not env.exists
+        assert env.claims == []
+        if not env.crash_point.reached:
             break
     assert at > 20
 
 
 async def test_deletion_succeeds_when_grants_are_already_gone() -> None:
-    world = granting("READ", "WRITE")
-    await world.settle()
-    world.stage.granted.clear()
-    await world.gone()
-    assert not world.alive
-    assert [verb for verb, _ in world.stage.sent if verb.startswith("REVOKE")] == []
+    env = grant_env("READ", "WRITE")
+    await env.settle()
+    env.stage.granted.clear()
+    await env.delete_and_settle()
+    assert not env.exists
+    assert [verb for verb, _ in env.stage.sent if verb.startswith("REVOKE")] == []

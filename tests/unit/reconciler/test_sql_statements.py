@@ -20,14 +20,23 @@ from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
 from freehold.sql import Sql
 from freehold_controllers.runtime.work import RetryableError
 from freehold_controllers.schema.sqlstatement import SQLStatementReconciler
-from tests.unit.reconciler.world import ACCOUNT, DEFINITIONS, LONGEST, Api, Died, Fuse, MemorySnowflake, services
+from tests.unit.reconciler.world import (
+    ACCOUNT,
+    DEFINITIONS,
+    IN_FLIGHT_SECONDS,
+    CrashingKube,
+    CrashPoint,
+    MemorySnowflake,
+    ProcessCrashed,
+    build_dependencies,
+)
 
 PATH = SQL_STATEMENT.resource.path
 KEY = Key("SQLStatement", "n", "x")
 INSERT, SECOND, REVERT, OBSERVE = "INSERT INTO t SELECT 1", "INSERT INTO t SELECT 2", "CALL undo()", "SELECT a FROM t"
 
 
-class Account(MemorySnowflake):
+class ScriptedAccount(MemorySnowflake):
     """An account that records statements and returns scripted query results.
 
     Attributes:
@@ -36,29 +45,29 @@ class Account(MemorySnowflake):
         hook: Called with each statement and "before" or "after". It may raise.
     """
 
-    def __init__(self, fuse: Fuse) -> None:
-        super().__init__(fuse)
+    def __init__(self, crash_point: CrashPoint) -> None:
+        super().__init__(crash_point)
         self.ran: list[str] = []
-        self.shown: Callable[[], tuple[Row, ...]] = lambda: ()
-        self.lose: Callable[[str, str], None] = lambda _text, _when: None
+        self.query_rows: Callable[[], tuple[Row, ...]] = lambda: ()
+        self.hook: Callable[[str, str], None] = lambda _text, _when: None
 
-    async def answer(self, statement: Sql) -> StatementResult:
-        self.lose(statement.text, "before")
+    async def respond(self, statement: Sql) -> StatementResult:
+        self.hook(statement.text, "before")
         self.ran.append(statement.text)
-        self.lose(statement.text, "after")
-        self.fuse.after()
+        self.hook(statement.text, "after")
+        self.crash_point.after()
         return StatementResult((), "query")
 
     async def query(self, *_: Any, **__: Any) -> tuple[Row, ...]:
-        return self.shown()
+        return self.query_rows()
 
 
-class Place:
+class SqlStatementEnv:
     """A SQLStatement resource with the API server and account, which survive a crash."""
 
-    def __init__(self, fuse: Fuse | None = None, **spec: Any) -> None:
-        self.fuse = fuse or Fuse(0, done=False)
-        self.kube, self.snowflake = Api(self.fuse), Account(self.fuse)
+    def __init__(self, crash_point: CrashPoint | None = None, **spec: Any) -> None:
+        self.fuse = crash_point or CrashPoint(0, done=False)
+        self.kube, self.snowflake = CrashingKube(self.fuse), ScriptedAccount(self.fuse)
         self.events: list[tuple[str, str]] = []
         self.monotonic = 0.0
         self.read_only = False
@@ -68,23 +77,25 @@ class Place:
         self.spec = {"execute": INSERT, **spec}
         self.kube.put(PATH, "x", "n", metadata={"generation": 1}, spec=self.spec)
 
-    def process(self) -> SQLStatementReconciler:
-        found = services(self.kube, self.snowflake, lambda: self.monotonic, self.events, read_only=self.read_only)
-        object.__setattr__(found, "statements", ScriptPolicy(enabled=True))
-        return SQLStatementReconciler(found)
+    def new_reconciler(self) -> SQLStatementReconciler:
+        dependencies = build_dependencies(
+            self.kube, self.snowflake, lambda: self.monotonic, self.events, read_only=self.read_only
+        )
+        object.__setattr__(dependencies, "statements", ScriptPolicy(enabled=True))
+        return SQLStatementReconciler(dependencies)
 
-    async def settle(self, process: SQLStatementReconciler | None = None) -> SQLStatementReconciler:
+    async def settle(self, reconciler: SQLStatementReconciler | None = None) -> SQLStatementReconciler:
         """Reconcile until done, with a new reconciler after each crash."""
-        process = process or self.process()
+        reconciler = reconciler or self.new_reconciler()
         for _ in range(30):
             try:
-                await process(KEY, 0.0)
-            except Died:
-                process = self.process()
+                await reconciler(KEY, 0.0)
+            except ProcessCrashed:
+                reconciler = self.new_reconciler()
             except RetryableError:
-                self.monotonic += LONGEST / 3
+                self.monotonic += IN_FLIGHT_SECONDS / 3
             else:
-                return process
+                return reconciler
         raise AssertionError(f"it never settles: {self.condition()}")
 
     def edit(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
@@ -97,9 +108,9 @@ class Place:
         self.kube.objects[PATH.plural, "n", "x"]["metadata"]["deletionTimestamp"] = "2026-11-30T12:00:00Z"
 
     def condition(self, type_: str = "Ready") -> tuple[str, str, str]:
-        told = self.kube.objects[PATH.plural, "n", "x"].get("status", {}).get("conditions", ())
-        (found,) = (each for each in told if each["type"] == type_)
-        return found["status"], found["reason"], found["message"]
+        conditions = self.kube.objects[PATH.plural, "n", "x"].get("status", {}).get("conditions", ())
+        (condition,) = (each for each in conditions if each["type"] == type_)
+        return condition["status"], condition["reason"], condition["message"]
 
     @property
     def claims(self) -> list[ClaimSpec]:
@@ -109,128 +120,128 @@ class Place:
             if plural == CLAIM.path.plural
         ]
 
-    def gone(self) -> bool:
+    def is_deleted(self) -> bool:
         return (PATH.plural, "n", "x") not in self.kube.objects
 
     @property
     def status(self) -> Mapping[str, Any]:
-        found: Mapping[str, Any] = self.kube.objects[PATH.plural, "n", "x"]["status"]
-        return found
+        status: Mapping[str, Any] = self.kube.objects[PATH.plural, "n", "x"]["status"]
+        return status
 
 
-def lost(text: str, when: str) -> Callable[[str, str], None]:
+def lose_response(text: str, when: str) -> Callable[[str, str], None]:
     """Return a hook that loses the response to a statement once."""
     left = iter([OutcomeUnknown("lost", error_class=ErrorClass.TRANSIENT)])
 
-    def lose(sent: str, at: str) -> None:
+    def hook(sent: str, at: str) -> None:
         if (sent, at) == (text, when) and (error := next(left, None)):
             raise error
 
-    return lose
+    return hook
 
 
 async def test_each_statement_runs_once_in_order() -> None:
-    place = Place(execute=f"{INSERT}; {SECOND}")
-    process = await place.settle()
-    await place.settle(process)
-    await place.settle()
-    assert place.snowflake.ran == [INSERT, SECOND]
-    assert place.condition() == ("True", "Available", "spec.execute has run")
-    assert place.status["statementsRun"] == "2 of 2"
+    env = SqlStatementEnv(execute=f"{INSERT}; {SECOND}")
+    reconciler = await env.settle()
+    await env.settle(reconciler)
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, SECOND]
+    assert env.condition() == ("True", "Available", "spec.execute has run")
+    assert env.status["statementsRun"] == "2 of 2"
 
 
 async def test_resync_writes_nothing() -> None:
-    place = Place(execute=INSERT)
-    process = await place.settle()
-    written = len(place.kube.writes)
-    await place.settle(process)
-    assert len(place.kube.writes) == written
+    env = SqlStatementEnv(execute=INSERT)
+    reconciler = await env.settle()
+    written = len(env.kube.writes)
+    await env.settle(reconciler)
+    assert len(env.kube.writes) == written
 
 
-DEATHS = [(at, done) for at in range(1, 16) for done in (False, True)]
+CRASH_POINTS = [(at, done) for at in range(1, 16) for done in (False, True)]
 
 
-@pytest.mark.parametrize(("at", "done"), DEATHS)
+@pytest.mark.parametrize(("at", "done"), CRASH_POINTS)
 async def test_crash_never_sends_statement_twice(at: int, done: bool) -> None:
-    place = Place(Fuse(at, done=done), execute=f"{INSERT}; {SECOND}")
-    await place.settle()
-    assert place.snowflake.ran in ([], [INSERT], [INSERT, SECOND])
-    if place.condition()[1] == "OutcomeUnknown":
-        (claim,) = place.claims
+    env = SqlStatementEnv(CrashPoint(at, done=done), execute=f"{INSERT}; {SECOND}")
+    await env.settle()
+    assert env.snowflake.ran in ([], [INSERT], [INSERT, SECOND])
+    if env.condition()[1] == "OutcomeUnknown":
+        (claim,) = env.claims
         assert claim.progress
         assert claim.progress.sent
     else:
-        assert place.snowflake.ran == [INSERT, SECOND]
+        assert env.snowflake.ran == [INSERT, SECOND]
 
 
-@pytest.mark.parametrize(("at", "done"), DEATHS)
+@pytest.mark.parametrize(("at", "done"), CRASH_POINTS)
 async def test_idempotent_script_completes_despite_crash(at: int, done: bool) -> None:
-    place = Place(Fuse(at, done=done), execute=f"{INSERT}; {SECOND}", idempotent=True)
-    await place.settle()
-    assert place.snowflake.ran[-1] == SECOND
-    assert len(place.snowflake.ran) <= 3
-    assert place.condition()[0] == "True"
+    env = SqlStatementEnv(CrashPoint(at, done=done), execute=f"{INSERT}; {SECOND}", idempotent=True)
+    await env.settle()
+    assert env.snowflake.ran[-1] == SECOND
+    assert len(env.snowflake.ran) <= 3
+    assert env.condition()[0] == "True"
 
 
-@pytest.mark.parametrize(("answer", "ran"), [("ran", [INSERT, SECOND]), ("lost", [INSERT, INSERT, SECOND])])
-async def test_annotation_resolves_unknown_outcome(answer: str, ran: list[str]) -> None:
-    place = Place(execute=f"{INSERT}; {SECOND}")
-    place.snowflake.lose = lost(INSERT, "after")
-    await place.settle()
-    assert place.condition()[1] == "OutcomeUnknown"
-    assert place.snowflake.ran == [INSERT]
-    (claim,) = place.claims
+@pytest.mark.parametrize(("outcome", "ran"), [("ran", [INSERT, SECOND]), ("lost", [INSERT, INSERT, SECOND])])
+async def test_annotation_resolves_unknown_outcome(outcome: str, ran: list[str]) -> None:
+    env = SqlStatementEnv(execute=f"{INSERT}; {SECOND}")
+    env.snowflake.hook = lose_response(INSERT, "after")
+    await env.settle()
+    assert env.condition()[1] == "OutcomeUnknown"
+    assert env.snowflake.ran == [INSERT]
+    (claim,) = env.claims
     assert claim.progress
     assert claim.progress.since
     since = claim.progress.since.isoformat(timespec="seconds")
-    assert f"{since}/ran" in place.condition()[2]
-    place.edit({"freehold.dev/statement-outcome": f"{since}/{answer}"})
-    await place.settle()
-    assert place.snowflake.ran == ran
+    assert f"{since}/ran" in env.condition()[2]
+    env.edit({"freehold.dev/statement-outcome": f"{since}/{outcome}"})
+    await env.settle()
+    assert env.snowflake.ran == ran
 
 
 @pytest.mark.parametrize("when", ["before", "after"])
 async def test_observe_query_resolves_unknown_outcome_of_single_statement(when: str) -> None:
-    place = Place(observe=OBSERVE)
-    place.snowflake.shown = lambda: ({"a": 1},) if place.snowflake.ran else ()
-    place.snowflake.lose = lost(INSERT, when)
-    await place.settle()
-    assert place.snowflake.ran == [INSERT]
-    assert place.condition()[0] == "True"
+    env = SqlStatementEnv(observe=OBSERVE)
+    env.snowflake.query_rows = lambda: ({"a": 1},) if env.snowflake.ran else ()
+    env.snowflake.hook = lose_response(INSERT, when)
+    await env.settle()
+    assert env.snowflake.ran == [INSERT]
+    assert env.condition()[0] == "True"
 
 
 async def test_rejected_statement_is_redacted_and_retried_from_failure() -> None:
     secret = "INSERT INTO u VALUES ('hunter2')"
-    place = Place(execute=f"{INSERT}; {secret}")
-    refusals = iter([SnowflakeError("syntax error near 'hunter2'", number=1003, sqlstate="42000")])
+    env = SqlStatementEnv(execute=f"{INSERT}; {secret}")
+    errors = iter([SnowflakeError("syntax error near 'hunter2'", number=1003, sqlstate="42000")])
 
-    def lose(text: str, when: str) -> None:
-        if "hunter2" in text and when == "before" and (error := next(refusals, None)):
+    def hook(text: str, when: str) -> None:
+        if "hunter2" in text and when == "before" and (error := next(errors, None)):
             raise error
 
-    place.snowflake.lose = lose
-    await place.settle()
-    _, reason, message = place.condition()
+    env.snowflake.hook = hook
+    await env.settle()
+    _, reason, message = env.condition()
     assert reason == "TerminalError"
     assert "statement 2 of 2 of spec.execute (INSERT) was refused with error 001003 (42000)" in message
-    assert "hunter2" not in str(place.status)
-    assert "hunter2" not in str(place.events)
-    await place.settle()
-    assert place.snowflake.ran == [INSERT, secret]
+    assert "hunter2" not in str(env.status)
+    assert "hunter2" not in str(env.events)
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, secret]
 
 
 async def test_existing_effect_is_adopted_only_with_adopt_policy() -> None:
-    place = Place(observe=OBSERVE)
-    place.snowflake.shown = lambda: ({"a": 1},)
-    await place.settle()
-    assert place.condition()[1] == "ResourceAlreadyExists"
-    place.edit(managementPolicies={"adoptionPolicy": "adopt"}, revert=REVERT)
-    await place.settle()
-    assert place.condition()[0] == "True"
-    place.delete()
-    await place.settle()
-    assert place.snowflake.ran == []
-    assert place.gone()
+    env = SqlStatementEnv(observe=OBSERVE)
+    env.snowflake.query_rows = lambda: ({"a": 1},)
+    await env.settle()
+    assert env.condition()[1] == "ResourceAlreadyExists"
+    env.edit(managementPolicies={"adoptionPolicy": "adopt"}, revert=REVERT)
+    await env.settle()
+    assert env.condition()[0] == "True"
+    env.delete()
+    await env.settle()
+    assert env.snowflake.ran == []
+    assert env.is_deleted()
 
 
 @pytest.mark.parametrize(
@@ -246,214 +257,214 @@ async def test_existing_effect_is_adopted_only_with_adopt_policy() -> None:
 )
 async def test_one_row_must_match_all_expectations(expected: list[Any], row: Row, matched: bool) -> None:
     policies = {"observeOnly": True}
-    place = Place(observe=OBSERVE, observeExpect=expected, managementPolicies=policies)
-    place.snowflake.shown = lambda: (row,)
-    await place.settle()
-    assert (place.condition()[0] == "True") is matched
-    assert place.claims == []
+    env = SqlStatementEnv(observe=OBSERVE, observeExpect=expected, managementPolicies=policies)
+    env.snowflake.query_rows = lambda: (row,)
+    await env.settle()
+    assert (env.condition()[0] == "True") is matched
+    assert env.claims == []
 
 
 async def test_changed_script_requires_force_new_and_reverts_first() -> None:
-    place = Place(revert=REVERT)
-    await place.settle()
-    place.edit(execute=SECOND)
-    await place.settle()
-    assert place.condition()[1] == "ImmutableField"
-    order = execute_hash(SQLStatementSpec(execute=SECOND))
-    assert order in place.condition()[2]
-    place.edit({"freehold.dev/force-new": order}, execute=SECOND)
-    await place.settle()
-    await place.settle()
-    assert place.snowflake.ran == [INSERT, REVERT, SECOND]
-    assert place.condition()[0] == "True"
+    env = SqlStatementEnv(revert=REVERT)
+    await env.settle()
+    env.edit(execute=SECOND)
+    await env.settle()
+    assert env.condition()[1] == "ImmutableField"
+    script_hash = execute_hash(SQLStatementSpec(execute=SECOND))
+    assert script_hash in env.condition()[2]
+    env.edit({"freehold.dev/force-new": script_hash}, execute=SECOND)
+    await env.settle()
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, REVERT, SECOND]
+    assert env.condition()[0] == "True"
 
 
 async def test_reformatted_script_is_not_a_change() -> None:
-    place = Place()
-    await place.settle()
-    place.edit(execute="insert  into T\n select 1; -- again")
-    await place.settle()
-    assert place.snowflake.ran == [INSERT]
-    assert place.condition()[0] == "True"
+    env = SqlStatementEnv()
+    await env.settle()
+    env.edit(execute="insert  into T\n select 1; -- again")
+    await env.settle()
+    assert env.snowflake.ran == [INSERT]
+    assert env.condition()[0] == "True"
 
 
 async def test_script_can_be_changed_before_anything_has_run() -> None:
-    place = Place(execute="INSRT")
-    place.snowflake.refuse("", SnowflakeError("no", number=1003, sqlstate="42000"))
-    place.snowflake.lose = lambda text, _when: place.snowflake.before(text) if text == "INSRT" else None
-    await place.settle()
-    assert place.condition()[1] == "TerminalError"
-    place.edit(execute=INSERT)
-    await place.settle()
-    assert place.snowflake.ran == [INSERT]
+    env = SqlStatementEnv(execute="INSRT")
+    env.snowflake.reject("", SnowflakeError("no", number=1003, sqlstate="42000"))
+    env.snowflake.hook = lambda text, _when: env.snowflake.before(text) if text == "INSRT" else None
+    await env.settle()
+    assert env.condition()[1] == "TerminalError"
+    env.edit(execute=INSERT)
+    await env.settle()
+    assert env.snowflake.ran == [INSERT]
 
 
 async def test_drift_runs_update_and_stops_when_not_converging() -> None:
-    place = Place(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}], update=SECOND)
-    place.snowflake.shown = lambda: ({"a": 2},) if place.snowflake.ran else ()
-    process = await place.settle()
-    await place.settle(process)
-    assert place.snowflake.ran == [INSERT, SECOND]
-    assert place.condition()[1] == "NotConverging"
-    place.snowflake.shown = lambda: ({"a": 1},)
-    await place.settle(process)
-    assert place.condition()[0] == "True"
+    env = SqlStatementEnv(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}], update=SECOND)
+    env.snowflake.query_rows = lambda: ({"a": 2},) if env.snowflake.ran else ()
+    reconciler = await env.settle()
+    await env.settle(reconciler)
+    assert env.snowflake.ran == [INSERT, SECOND]
+    assert env.condition()[1] == "NotConverging"
+    env.snowflake.query_rows = lambda: ({"a": 1},)
+    await env.settle(reconciler)
+    assert env.condition()[0] == "True"
 
 
 async def test_drift_is_only_reported_without_update() -> None:
-    place = Place(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}])
-    place.snowflake.shown = lambda: ({"a": 2},) if place.snowflake.ran else ()
-    await place.settle()
-    assert place.condition("DriftDetected")[0] == "True"
-    assert place.snowflake.ran == [INSERT]
+    env = SqlStatementEnv(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}])
+    env.snowflake.query_rows = lambda: ({"a": 2},) if env.snowflake.ran else ()
+    await env.settle()
+    assert env.condition("DriftDetected")[0] == "True"
+    assert env.snowflake.ran == [INSERT]
 
 
 @pytest.mark.parametrize(("policy", "ran"), [({}, 1), ({"idempotent": True}, 2), ({"vanishedPolicy": "Recreate"}, 2)])
 async def test_missing_effect_is_recreated_only_if_allowed(policy: dict[str, Any], ran: int) -> None:
-    place = Place(observe=OBSERVE, **policy)
-    there = True
-    place.snowflake.shown = lambda: ({"a": 1},) if there and place.snowflake.ran else ()
-    await place.settle()
-    there = False
-    seen = len(place.snowflake.ran)
-    place.snowflake.shown = lambda: ({"a": 1},) if len(place.snowflake.ran) > seen else ()
-    await place.settle()
-    assert len(place.snowflake.ran) == ran
-    assert place.condition()[1] == ("Available" if ran == 2 else "Vanished")
+    env = SqlStatementEnv(observe=OBSERVE, **policy)
+    exists = True
+    env.snowflake.query_rows = lambda: ({"a": 1},) if exists and env.snowflake.ran else ()
+    await env.settle()
+    exists = False
+    run_count = len(env.snowflake.ran)
+    env.snowflake.query_rows = lambda: ({"a": 1},) if len(env.snowflake.ran) > run_count else ()
+    await env.settle()
+    assert len(env.snowflake.ran) == ran
+    assert env.condition()[1] == ("Available" if ran == 2 else "Vanished")
 
 
 async def test_deletion_runs_revert() -> None:
-    place = Place(revert=REVERT)
-    await place.settle()
-    place.delete()
-    await place.settle()
-    assert place.snowflake.ran == [INSERT, REVERT]
-    assert place.gone()
-    assert place.claims == []
+    env = SqlStatementEnv(revert=REVERT)
+    await env.settle()
+    env.delete()
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, REVERT]
+    assert env.is_deleted()
+    assert env.claims == []
 
 
 async def test_revert_is_skipped_if_nothing_ran() -> None:
-    place = Place(revert=REVERT, execute="DROP TABLE t")
-    await place.settle()
-    assert place.condition()[1] == "ValidationFailed"
-    assert "dangerousAllowDestructive" in place.condition()[2]
-    place.delete()
-    await place.settle()
-    assert place.snowflake.ran == []
+    env = SqlStatementEnv(revert=REVERT, execute="DROP TABLE t")
+    await env.settle()
+    assert env.condition()[1] == "ValidationFailed"
+    assert "dangerousAllowDestructive" in env.condition()[2]
+    env.delete()
+    await env.settle()
+    assert env.snowflake.ran == []
 
 
 @pytest.mark.parametrize("spec", [{}, {"revert": REVERT, "deletionPolicy": "Orphan"}])
 async def test_deletion_without_revert_records_released_event(spec: dict[str, Any]) -> None:
-    place = Place(**spec)
-    await place.settle()
-    place.delete()
-    await place.settle()
-    assert place.snowflake.ran == [INSERT]
-    assert place.gone()
-    assert any(reason == "Released" for reason, _ in place.events)
+    env = SqlStatementEnv(**spec)
+    await env.settle()
+    env.delete()
+    await env.settle()
+    assert env.snowflake.ran == [INSERT]
+    assert env.is_deleted()
+    assert any(reason == "Released" for reason, _ in env.events)
 
 
 async def test_failed_revert_blocks_deletion_until_abandoned() -> None:
-    place = Place(revert=REVERT)
-    await place.settle()
+    env = SqlStatementEnv(revert=REVERT)
+    await env.settle()
     error = SnowflakeError("no", number=1003, sqlstate="42000")
 
     def refuse(text: str, _when: str) -> None:
         if text == REVERT:
             raise error
 
-    place.snowflake.lose = refuse
-    place.delete()
-    await place.settle()
-    assert not place.gone()
-    assert "abandon-on-delete" in place.condition("DeleteBlocked")[2]
-    place.kube.objects[PATH.plural, "n", "x"]["metadata"]["annotations"] = {"freehold.dev/abandon-on-delete": "true"}
-    await place.settle()
-    assert place.gone()
-    assert place.snowflake.ran == [INSERT]
+    env.snowflake.hook = refuse
+    env.delete()
+    await env.settle()
+    assert not env.is_deleted()
+    assert "abandon-on-delete" in env.condition("DeleteBlocked")[2]
+    env.kube.objects[PATH.plural, "n", "x"]["metadata"]["annotations"] = {"freehold.dev/abandon-on-delete": "true"}
+    await env.settle()
+    assert env.is_deleted()
+    assert env.snowflake.ran == [INSERT]
 
 
 async def test_read_only_mode_sends_and_claims_nothing() -> None:
-    place = Place()
-    place.read_only = True
-    await place.settle()
-    assert place.snowflake.ran == []
-    assert place.claims == []
-    assert place.status["plan"] == ["run its statements"]
+    env = SqlStatementEnv()
+    env.read_only = True
+    await env.settle()
+    assert env.snowflake.ran == []
+    assert env.claims == []
+    assert env.status["plan"] == ["run its statements"]
 
 
 async def test_a_paused_resource_sends_nothing() -> None:
-    place = Place(paused=True)
-    await place.settle()
-    assert place.condition()[1] == "ReconcilePaused"
-    assert place.snowflake.ran == []
+    env = SqlStatementEnv(paused=True)
+    await env.settle()
+    assert env.condition()[1] == "ReconcilePaused"
+    assert env.snowflake.ran == []
 
 
 @pytest.mark.parametrize("role", ["OTHER", "ACCOUNTADMIN"])
 async def test_disallowed_role_runs_nothing(role: str) -> None:
-    place = Place(useRole=role)
-    await place.settle()
-    assert place.condition()[1] in ("RoleNotAllowed", "PrivilegedRoleNotAllowed")
-    assert place.snowflake.ran == []
+    env = SqlStatementEnv(useRole=role)
+    await env.settle()
+    assert env.condition()[1] in ("RoleNotAllowed", "PrivilegedRoleNotAllowed")
+    assert env.snowflake.ran == []
 
 
 async def test_revert_respects_provider_allowlists() -> None:
     """Admission allows changes to a terminating resource, so the reconciler must check them."""
-    place = Place()
-    await place.settle()
+    env = SqlStatementEnv()
+    await env.settle()
     config = {"account": "O-A", "authenticationType": "KeyPair", "role": "MIGHTY"}
     status = {"account": ACCOUNT.model_dump()}
-    place.kube.put(PROVIDER_CONFIG.path, "default", "platform", spec=config, status=status)
-    place.delete()
-    place.edit(providerRef={"namespace": "platform", "name": "default"}, revert=REVERT)
-    await place.settle()
-    assert place.condition()[1] == "NamespaceNotAllowed"
-    assert place.snowflake.ran == [INSERT]
-    assert not place.gone()
-    place.edit(deletionPolicy="Orphan")
-    await place.settle()
-    assert place.gone()
+    env.kube.put(PROVIDER_CONFIG.path, "default", "platform", spec=config, status=status)
+    env.delete()
+    env.edit(providerRef={"namespace": "platform", "name": "default"}, revert=REVERT)
+    await env.settle()
+    assert env.condition()[1] == "NamespaceNotAllowed"
+    assert env.snowflake.ran == [INSERT]
+    assert not env.is_deleted()
+    env.edit(deletionPolicy="Orphan")
+    await env.settle()
+    assert env.is_deleted()
 
 
 async def test_effect_created_externally_after_rejection_is_not_owned() -> None:
-    place = Place(observe=OBSERVE)
-    refusals = iter([SnowflakeError("no", number=1003, sqlstate="42000")])
+    env = SqlStatementEnv(observe=OBSERVE)
+    errors = iter([SnowflakeError("no", number=1003, sqlstate="42000")])
 
-    def lose(_text: str, when: str) -> None:
-        if when == "before" and (error := next(refusals, None)):
+    def hook(_text: str, when: str) -> None:
+        if when == "before" and (error := next(errors, None)):
             raise error
 
-    place.snowflake.lose = lose
-    await place.settle()
-    assert place.condition()[1] == "TerminalError"
-    place.snowflake.shown = lambda: ({"a": 1},)
-    await place.settle()
-    assert place.condition()[1] == "ResourceAlreadyExists"
-    assert place.snowflake.ran == []
+    env.snowflake.hook = hook
+    await env.settle()
+    assert env.condition()[1] == "TerminalError"
+    env.snowflake.query_rows = lambda: ({"a": 1},)
+    await env.settle()
+    assert env.condition()[1] == "ResourceAlreadyExists"
+    assert env.snowflake.ran == []
 
 
 async def test_partial_run_is_reverted_after_rejected_revert() -> None:
-    place = Place(execute=f"{INSERT}; {SECOND}", revert=REVERT)
+    env = SqlStatementEnv(execute=f"{INSERT}; {SECOND}", revert=REVERT)
     refused = {SECOND, REVERT}
 
-    def lose(text: str, _when: str) -> None:
+    def hook(text: str, _when: str) -> None:
         if text in refused:
             raise SnowflakeError("no", number=1003, sqlstate="42000")
 
-    place.snowflake.lose = lose
-    await place.settle()
-    place.delete()
-    await place.settle()
-    assert not place.gone()
+    env.snowflake.hook = hook
+    await env.settle()
+    env.delete()
+    await env.settle()
+    assert not env.is_deleted()
     refused.clear()
-    await place.settle()
-    assert place.snowflake.ran == [INSERT, REVERT]
-    assert place.gone()
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, REVERT]
+    assert env.is_deleted()
 
 
 def test_creating_object_of_managed_kind_warns() -> None:
-    (advice,) = CUSTOM_KINDS["SQLStatement"].warnings(
+    (warning,) = CUSTOM_KINDS["SQLStatement"].warnings(
         SQLStatementSpec(execute="CREATE OR REPLACE TRANSIENT DATABASE d")
     )
-    assert "makes what a Database stands for" in advice
+    assert "makes what a Database stands for" in warning
     assert CUSTOM_KINDS["SQLStatement"].warnings(SQLStatementSpec(execute=INSERT)) == ()

@@ -11,68 +11,68 @@ from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
 from freehold.sql import Sql
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import MemorySnowflake, World, each_death
+from tests.unit.reconciler.world import MemorySnowflake, ReconcilerEnv, crash_at_each_request
 
 BUSY = SnowflakeError("is being changed", number=1, sqlstate="55000", error_class=ErrorClass.TRANSIENT)
 
 
-class Running(MemorySnowflake):
+class SuspendableWarehouse(MemorySnowflake):
     """An account whose warehouse can be suspended, resumed and changed to another type."""
 
-    async def answer(self, statement: Sql) -> StatementResult:
-        told = statement.text.partition('ALTER WAREHOUSE "W" ')[2]
-        if not told.startswith(("SUSPEND", "RESUME", "SET WAREHOUSE_TYPE")):
-            return await super().answer(statement)
+    async def respond(self, statement: Sql) -> StatementResult:
+        clause = statement.text.partition('ALTER WAREHOUSE "W" ')[2]
+        if not clause.startswith(("SUSPEND", "RESUME", "SET WAREHOUSE_TYPE")):
+            return await super().respond(statement)
         self.before(statement.text)
-        if told.startswith("SET"):
+        if clause.startswith("SET"):
             self.rows["W"]["type"] = "SNOWPARK-OPTIMIZED"
         else:
-            self.rows["W"]["state"] = "SUSPENDED" if told == "SUSPEND" else "STARTED"
-        self._note(told.split()[0], statement.text, "ok")
-        self.fuse.after()
+            self.rows["W"]["state"] = "SUSPENDED" if clause == "SUSPEND" else "STARTED"
+        self._record(clause.split()[0], statement.text, "ok")
+        self.crash_point.after()
         return StatementResult((), "query")
 
 
-async def changed(world: World, state: str) -> None:
+async def change_type(env: ReconcilerEnv, state: str) -> None:
     """Change the type of a warehouse that is in the given state."""
-    world.snowflake = Running(world.fuse)
-    await world.settle()
-    world.snowflake.rows["W"] |= {"type": "STANDARD", "state": state}
-    world.edit(warehouseType="SNOWPARK-OPTIMIZED")
-    await world.settle()
+    env.snowflake = SuspendableWarehouse(env.crash_point)
+    await env.settle()
+    env.snowflake.rows["W"] |= {"type": "STANDARD", "state": state}
+    env.edit(warehouseType="SNOWPARK-OPTIMIZED")
+    await env.settle()
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_warehouse_is_resumed_after_crash(done: bool) -> None:
-    async def story(world: World) -> None:
-        await changed(world, "STARTED")
-        assert world.snowflake.rows["W"]["type"] == "SNOWPARK-OPTIMIZED"
-        assert world.snowflake.rows["W"]["state"] == "STARTED"
-        assert not any(claim.get("suspended") for claim in world.claims)
+    async def scenario(env: ReconcilerEnv) -> None:
+        await change_type(env, "STARTED")
+        assert env.snowflake.rows["W"]["type"] == "SNOWPARK-OPTIMIZED"
+        assert env.snowflake.rows["W"]["state"] == "STARTED"
+        assert not any(claim.get("suspended") for claim in env.claims)
 
-    assert await each_death(story, done=done) > 15
+    assert await crash_at_each_request(scenario, done=done) > 15
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_externally_suspended_warehouse_is_never_resumed(done: bool) -> None:
-    async def story(world: World) -> None:
-        await changed(world, "SUSPENDED")
-        assert world.snowflake.rows["W"]["state"] == "SUSPENDED"
-        assert not world.answers("RESUME")
+    async def scenario(env: ReconcilerEnv) -> None:
+        await change_type(env, "SUSPENDED")
+        assert env.snowflake.rows["W"]["state"] == "SUSPENDED"
+        assert not env.results("RESUME")
 
-    assert await each_death(story, done=done) > 15
+    assert await crash_at_each_request(scenario, done=done) > 15
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_warehouse_is_resumed_after_rejected_change_and_crash(done: bool) -> None:
-    async def story(world: World) -> None:
-        world.snowflake = Running(world.fuse)
-        await world.settle()
-        world.snowflake.rows["W"] |= {"type": "STANDARD", "state": "STARTED"}
-        world.edit(warehouseType="SNOWPARK-OPTIMIZED")
-        world.snowflake.refuse('ALTER WAREHOUSE "W" SET', BUSY, times=1)
+    async def scenario(env: ReconcilerEnv) -> None:
+        env.snowflake = SuspendableWarehouse(env.crash_point)
+        await env.settle()
+        env.snowflake.rows["W"] |= {"type": "STANDARD", "state": "STARTED"}
+        env.edit(warehouseType="SNOWPARK-OPTIMIZED")
+        env.snowflake.reject('ALTER WAREHOUSE "W" SET', BUSY, times=1)
         with suppress(RetryableError):
-            await world.settle()
-        assert world.snowflake.rows["W"]["state"] == "STARTED"
+            await env.settle()
+        assert env.snowflake.rows["W"]["state"] == "STARTED"
 
-    assert await each_death(story, done=done) > 15
+    assert await crash_at_each_request(scenario, done=done) > 15

@@ -45,11 +45,13 @@ KINDS = ("Database", "Warehouse")
 Case = tuple[ReconcileInput, ObservedState | None]
 
 
-def cases(wishes: Mapping[str, Mapping[str, Any]]) -> Iterator[Case]:
+def cases(options: Mapping[str, Mapping[str, Any]]) -> Iterator[Case]:
     """Yield every combination of kind, claim, observed state and one or two options."""
-    both = [*wishes.values(), *(_merged(a, b) for a, b in itertools.combinations(wishes.values(), 2))]
-    for kind, claim, view, wish in itertools.product(KINDS, CLAIM_STATES.values(), OBSERVED_STATES.values(), both):
-        yield build_input(kind, claim, wish), view
+    combined = [*options.values(), *(_merged(a, b) for a, b in itertools.combinations(options.values(), 2))]
+    for kind, claim, state, option in itertools.product(
+        KINDS, CLAIM_STATES.values(), OBSERVED_STATES.values(), combined
+    ):
+        yield build_input(kind, claim, option), state
 
 
 def _merged(one: Mapping[str, Any], other: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -62,10 +64,10 @@ STAYING = list(cases(RECONCILE_CASES))
 GOING = list(cases(DELETION_CASES))
 
 
-def ours(asked: ReconcileInput, view: ObservedState | None) -> bool:
+def is_owned(inputs: ReconcileInput, state: ObservedState | None) -> bool:
     """Return True if the claim proves ownership of exactly this object instance."""
-    evidence = asked.claim.evidence if asked.claim else None
-    return isinstance(view, Observation) and evidence is not None and evidence.created_on == view.created_on
+    evidence = inputs.claim.evidence if inputs.claim else None
+    return isinstance(state, Observation) and evidence is not None and evidence.created_on == state.created_on
 
 
 def test_decision_table_page_is_up_to_date() -> None:
@@ -73,96 +75,98 @@ def test_decision_table_page_is_up_to_date() -> None:
 
 
 def test_only_owned_objects_are_altered_or_dropped() -> None:
-    for asked, view in STAYING:
-        if isinstance(decide(asked, view), Update | Recreate):
-            assert ours(asked, view)
-    for asked, view in GOING:
-        if isinstance(decide_deletion(asked, view), Drop):
-            assert ours(asked, view)
+    for inputs, state in STAYING:
+        if isinstance(decide(inputs, state), Update | Recreate):
+            assert is_owned(inputs, state)
+    for inputs, state in GOING:
+        if isinstance(decide_deletion(inputs, state), Drop):
+            assert is_owned(inputs, state)
 
 
 def test_existing_object_is_never_created() -> None:
-    for asked, view in STAYING:
-        if isinstance(decide(asked, view), Create):
-            assert view is None or isinstance(view, Absence)
-            assert view is not None or asked.claim is None or not asked.claim.may_own_object
+    for inputs, state in STAYING:
+        if isinstance(decide(inputs, state), Create):
+            assert state is None or isinstance(state, Absence)
+            assert state is not None or inputs.claim is None or not inputs.claim.may_own_object
 
 
 def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
-    for asked, view in STAYING:
-        evidence = asked.claim.evidence if asked.claim else None
-        if evidence and asked.kind.holds_data and isinstance(decide(asked, view), Create):
-            assert asked.spec.vanished_policy == "Recreate" or (asked.claim and asked.claim.intent)
+    for inputs, state in STAYING:
+        evidence = inputs.claim.evidence if inputs.claim else None
+        if evidence and inputs.kind.holds_data and isinstance(decide(inputs, state), Create):
+            assert inputs.spec.vanished_policy == "Recreate" or (inputs.claim and inputs.claim.intent)
 
 
 def test_recreation_requires_matching_force_new_hash() -> None:
-    for asked, view in STAYING:
-        if isinstance(decide(asked, view), Recreate):
-            assert asked.force_new_hash == asked.spec_hash == SPEC_HASH
-            assert asked.claim is not None
-            assert asked.claim.evidence is not None
-            assert asked.claim.evidence.how == "created" or not asked.kind.holds_data
+    for inputs, state in STAYING:
+        if isinstance(decide(inputs, state), Recreate):
+            assert inputs.force_new_hash == inputs.spec_hash == SPEC_HASH
+            assert inputs.claim is not None
+            assert inputs.claim.evidence is not None
+            assert inputs.claim.evidence.how == "created" or not inputs.kind.holds_data
 
 
 def test_detect_only_never_corrects_drift() -> None:
-    for asked, view in STAYING:
-        decision = decide(asked, view)
-        if isinstance(decision, Update) and asked.spec.management_policies.drift_policy == "detect-only":
+    for inputs, state in STAYING:
+        decision = decide(inputs, state)
+        if isinstance(decision, Update) and inputs.spec.management_policies.drift_policy == "detect-only":
             assert not decision.drift
-            assert all(each.name in asked.changed for each in decision.diffs)
+            assert all(each.name in inputs.changed for each in decision.diffs)
 
 
 def test_ownership_is_recorded_only_by_adoption_or_matching_attempt() -> None:
-    for asked, view in STAYING:
-        decision = decide(asked, view)
+    for inputs, state in STAYING:
+        decision = decide(inputs, state)
         if isinstance(decision, RecordOwnership):
-            mark = asked.claim.mark if asked.claim else None
-            assert isinstance(view, Observation)
-            assert asked.spec.management_policies.adoption_policy == "adopt" or decision.origin == "created"
-            assert decision.origin == "adopted" or (mark and mark.since and mark.since <= view.created_on == CREATED_ON)
-            assert decision.origin == "adopted" or view.owner == asked.role
+            attempt = inputs.claim.mark if inputs.claim else None
+            assert isinstance(state, Observation)
+            assert inputs.spec.management_policies.adoption_policy == "adopt" or decision.origin == "created"
+            assert decision.origin == "adopted" or (
+                attempt and attempt.since and attempt.since <= state.created_on == CREATED_ON
+            )
+            assert decision.origin == "adopted" or state.owner == inputs.role
 
 
 def test_retained_object_is_never_dropped() -> None:
-    for asked, view in GOING:
-        decision = decide_deletion(asked, view)
-        wishes = (
-            asked.abandoned,
-            asked.invalid_annotation,
-            asked.transfer_target,
-            asked.spec.deletion_policy == "Orphan",
-            asked.spec.paused,
+    for inputs, state in GOING:
+        decision = decide_deletion(inputs, state)
+        options = (
+            inputs.abandoned,
+            inputs.invalid_annotation,
+            inputs.transfer_target,
+            inputs.spec.deletion_policy == "Orphan",
+            inputs.spec.paused,
         )
-        stays = any(wishes)
-        adopted = asked.claim is not None and asked.claim.evidence and asked.claim.evidence.how == "adopted"
-        if stays or (adopted and asked.kind.holds_data and asked.spec.deletion_policy is None):
+        retained = any(options)
+        adopted = inputs.claim is not None and inputs.claim.evidence and inputs.claim.evidence.how == "adopted"
+        if retained or (adopted and inputs.kind.holds_data and inputs.spec.deletion_policy is None):
             assert not isinstance(decision, Drop)
 
 
 def test_owned_claim_is_transferred_only_to_ready_target_and_never_released() -> None:
-    for asked, view in GOING:
-        decision = decide_deletion(asked, view)
+    for inputs, state in GOING:
+        decision = decide_deletion(inputs, state)
         assert not isinstance(decision, TransferClaim) or (
-            isinstance(asked.transfer_target, TransferTarget) and asked.transfer_target.ready
+            isinstance(inputs.transfer_target, TransferTarget) and inputs.transfer_target.ready
         )
-        if isinstance(decision, Release) and asked.claim and asked.claim.evidence and not asked.abandoned:
-            assert asked.transfer_target is None
+        if isinstance(decision, Release) and inputs.claim and inputs.claim.evidence and not inputs.abandoned:
+            assert inputs.transfer_target is None
 
 
 def test_claim_is_released_only_if_object_is_retained_or_proved_absent() -> None:
-    for asked, view in GOING:
-        decision = decide_deletion(asked, view)
-        if isinstance(decision, Release) and ours(asked, view):
+    for inputs, state in GOING:
+        decision = decide_deletion(inputs, state)
+        if isinstance(decision, Release) and is_owned(inputs, state):
             assert decision.retained
-        if isinstance(decision, Release) and view is Absence.UNPROVED and not decision.retained:
-            assert asked.claim is None or not asked.claim.may_own_object
+        if isinstance(decision, Release) and state is Absence.UNPROVED and not decision.retained:
+            assert inputs.claim is None or not inputs.claim.may_own_object
 
 
-@pytest.mark.parametrize("going", [False, True])
-def test_in_flight_drop_blocks_all_actions_on_owned_object(going: bool) -> None:
-    for asked, view in GOING if going else STAYING:
-        if asked.claim is None or asked.claim.evidence is None:
+@pytest.mark.parametrize("deleting", [False, True])
+def test_in_flight_drop_blocks_all_actions_on_owned_object(deleting: bool) -> None:
+    for inputs, state in GOING if deleting else STAYING:
+        if inputs.claim is None or inputs.claim.evidence is None:
             continue
-        decision = (decide_deletion if going else decide)(replace(asked, in_flight="DROP"), view)
+        decision = (decide_deletion if deleting else decide)(replace(inputs, in_flight="DROP"), state)
         assert isinstance(decision, Blocked)
         assert decision.reason in (Reason.DELETING, Reason.RECONCILE_PAUSED)

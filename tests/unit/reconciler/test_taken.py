@@ -6,71 +6,71 @@ import pytest
 
 from freehold.snowflake.errors import SnowflakeError
 from freehold_controllers.reconciler.taken import NAME_TAKEN_TTL, NameTakenCache
-from tests.unit.reconciler.world import Fuse, World
+from tests.unit.reconciler.world import CrashPoint, ReconcilerEnv
 
 
 @pytest.fixture
-def world() -> World:
-    return World(Fuse(0, done=False))
+def env() -> ReconcilerEnv:
+    return ReconcilerEnv(CrashPoint(0, done=False))
 
 
-async def test_create_is_not_repeated_while_foreign_object_is_visible(world: World) -> None:
-    world.snowflake.make("W", "theirs")
-    process = world.process()
-    await process(world.key)
-    claims = world.claims
-    await process(world.key)
-    assert world.reason == "ResourceAlreadyExists"
-    assert world.answers("CREATE") == ["002002"]
-    assert world.claims == claims
+async def test_create_is_not_repeated_while_foreign_object_is_visible(env: ReconcilerEnv) -> None:
+    env.snowflake.add_object("W", "theirs")
+    reconciler = env.new_reconciler()
+    await reconciler(env.key)
+    claims = env.claims
+    await reconciler(env.key)
+    assert env.reason == "ResourceAlreadyExists"
+    assert env.results("CREATE") == ["002002"]
+    assert env.claims == claims
 
-    del world.snowflake.rows["W"]
-    await process(world.key)
-    assert world.reason == "Available"
+    del env.snowflake.rows["W"]
+    await reconciler(env.key)
+    assert env.reason == "Available"
 
 
 async def test_create_is_not_repeated_while_invisible_object_is_cached(
-    world: World, monkeypatch: pytest.MonkeyPatch
+    env: ReconcilerEnv, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def sees_nothing(*_: object) -> bool:
         return False
 
-    monkeypatch.setattr(world.snowflake, "sees_all", sees_nothing)
-    world.snowflake.refuse("CREATE", SnowflakeError("exists, invisible", number=3041, sqlstate="42710"))
-    sent, refuse = list[str](), world.snowflake.before
+    monkeypatch.setattr(env.snowflake, "sees_all", sees_nothing)
+    env.snowflake.reject("CREATE", SnowflakeError("exists, invisible", number=3041, sqlstate="42710"))
+    sent, refuse = list[str](), env.snowflake.before
 
     def count(text: str) -> None:
         sent.append(text)
         refuse(text)
 
-    world.snowflake.before = count
-    process = world.process()
-    await process(world.key)
-    claims, told = world.claims, world.status
-    await process(world.key)
-    assert world.reason == "ResourceAlreadyExists"
+    env.snowflake.before = count
+    reconciler = env.new_reconciler()
+    await reconciler(env.key)
+    claims, status = env.claims, env.status
+    await reconciler(env.key)
+    assert env.reason == "ResourceAlreadyExists"
     assert len(sent) == 1
-    assert (world.claims, world.status) == (claims, told)
+    assert (env.claims, env.status) == (claims, status)
 
-    world.annotate(reconcile_now="please")
-    await process(world.key)
+    env.annotate(reconcile_now="please")
+    await reconciler(env.key)
     assert len(sent) == 2
 
-    world.snowflake.before = lambda _text: None
-    await process(world.key)
-    assert world.reason == "ResourceAlreadyExists"
-    world.edit(comment="another")
-    await process(world.key)
-    assert world.reason == "Available"
+    env.snowflake.before = lambda _text: None
+    await reconciler(env.key)
+    assert env.reason == "ResourceAlreadyExists"
+    env.edit(comment="another")
+    await reconciler(env.key)
+    assert env.reason == "Available"
 
 
 def test_cache_entry_matches_same_request_until_it_expires() -> None:
     now = 0.0
-    taken = NameTakenCache(lambda: now)
-    assert not taken.contains("claim", "asked")
-    taken.add("claim", "asked")
-    assert taken.contains("claim", "asked")
-    assert not taken.contains("claim", "asked otherwise")
-    assert not taken.contains("another", "asked")
+    cache = NameTakenCache(lambda: now)
+    assert not cache.contains("claim", "asked")
+    cache.add("claim", "asked")
+    assert cache.contains("claim", "asked")
+    assert not cache.contains("claim", "asked otherwise")
+    assert not cache.contains("another", "asked")
     now = NAME_TAKEN_TTL.total_seconds()
-    assert not taken.contains("claim", "asked")
+    assert not cache.contains("claim", "asked")

@@ -23,20 +23,20 @@ def series() -> Iterator[tuple[str, str, float]]:
 
 
 def test_resource_is_counted_by_ready_condition_until_deleted() -> None:
-    tally, new, failed, ready = (
+    metrics, new, failed, ready = (
         ResourceMetrics(),
         resource(),
         resource("False", "TerminalError"),
         resource("True", "Available"),
     )
 
-    tally.on_change(None, new)
-    tally.on_change(None, new)
+    metrics.on_change(None, new)
+    metrics.on_change(None, new)
     assert list(series()) == [("", "", 2)]
-    tally.on_change(new, failed)
-    tally.on_change(new, ready)
+    metrics.on_change(new, failed)
+    metrics.on_change(new, ready)
     assert sorted(series()) == [("False", "TerminalError", 1), ("True", "Available", 1)]
-    tally.on_change(failed, None)
+    metrics.on_change(failed, None)
     assert list(series()) == [("True", "Available", 1)]
 
 
@@ -62,11 +62,11 @@ def test_resources_of_another_installation_are_not_counted() -> None:
 
 def test_drift_is_counted_while_it_lasts() -> None:
     condition = {"type": "DriftDetected", "status": "True", "reason": "DriftDetected"}
-    tally, drifted = (
+    metrics, drifted = (
         ResourceMetrics(),
         Object({"kind": "Warehouse", "metadata": {}, "status": {"conditions": [condition]}}),
     )
 
     for before, after, count in (None, drifted, 1), (drifted, resource(), None):
-        tally.on_change(before, after)
+        metrics.on_change(before, after)
         assert REGISTRY.get_sample_value("freehold_drifted_resources", {"kind": "Warehouse"}) == count

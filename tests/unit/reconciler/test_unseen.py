@@ -11,16 +11,16 @@ from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
 from freehold.observation import Observation
 from freehold.snowflake.client import SnowflakeClient
-from tests.harness.rig import Rig
+from tests.harness.rig import ReconcilerRig
 
 Tree = dict[str, Any]
 
-HERE = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
+LOCATION = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
 BASES: dict[str, Tree] = {
-    "Sequence": HERE,
-    "StreamOnTable": {**HERE, "tableName": "T"},
-    "FunctionSQL": {**HERE, "returns": "INT", "body": "1"},
-    "ProcedureSQL": {**HERE, "returns": "INT", "body": "BEGIN RETURN 1; END"},
+    "Sequence": LOCATION,
+    "StreamOnTable": {**LOCATION, "tableName": "T"},
+    "FunctionSQL": {**LOCATION, "returns": "INT", "body": "1"},
+    "ProcedureSQL": {**LOCATION, "returns": "INT", "body": "BEGIN RETURN 1; END"},
     "TableConstraint": {"name": "X", "type": "UNIQUE", "tableName": "D.PUBLIC.T", "columns": ["N"]},
 }
 CHANGES = [
@@ -35,56 +35,60 @@ CHANGES = [
 
 
 @pytest.fixture
-def rig() -> Rig:
-    rig = Rig(["CREATE ROLE R", "GRANT CREATE DATABASE, RESOLVE ALL ON ACCOUNT TO ROLE R"])
+def rig() -> ReconcilerRig:
+    rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE DATABASE, RESOLVE ALL ON ACCOUNT TO ROLE R"])
     for each in ("DATABASE D", "TABLE D.PUBLIC.T (N INT)"):
         rig.sql(f"CREATE {each}", "R")
     return rig
 
 
-def order(rig: Rig, key: Key) -> None:
+def set_force_new(rig: ReconcilerRig, key: Key) -> None:
     kind, stored = KINDS[key.kind], rig.stored(key)
     spec_hash = fingerprint.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
     stored["metadata"]["annotations"] = {recreation.FORCE_NEW_ANNOTATION: spec_hash}
 
 
-@pytest.mark.parametrize(("kind", "before", "after", "said"), CHANGES, ids=str)
+@pytest.mark.parametrize(("kind", "before", "after", "clause"), CHANGES, ids=str)
 async def test_change_is_rejected_until_force_new_is_set(
-    rig: Rig, kind: str, before: Tree, after: Tree, said: str
+    rig: ReconcilerRig, kind: str, before: Tree, after: Tree, clause: str
 ) -> None:
     old, new = (KINDS[kind].spec.model_validate(BASES[kind] | each) for each in (before, after))
     assert len(recreation.recreate_errors(KINDS[kind], old, new)) == 1
     key = rig.apply(kind, "x", BASES[kind] | before)
-    await rig.work(key)
+    await rig.reconcile(key)
     rig.stored(key)["spec"] = BASES[kind] | after
-    assert not await rig.work(key, key)
-    assert rig.trouble(key).startswith("ImmutableField")
-    order(rig, key)
-    dropped, created = await rig.work(key)
-    assert ("DROP" in dropped, said in created, rig.trouble(key)) == (True, True, "")
-    assert (await rig.work(key), rig.trouble(key)) == ([], "")
+    assert not await rig.reconcile(key, key)
+    assert rig.sync_error(key).startswith("ImmutableField")
+    set_force_new(rig, key)
+    dropped, created = await rig.reconcile(key)
+    assert ("DROP" in dropped, clause in created, rig.sync_error(key)) == (True, True, "")
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
 
 
-async def test_nothing_is_dropped_when_applied_hash_is_lost(rig: Rig) -> None:
-    key = rig.apply("Sequence", "x", {**HERE, "start": 7})
-    await rig.work(key)
+async def test_nothing_is_dropped_when_applied_hash_is_lost(rig: ReconcilerRig) -> None:
+    key = rig.apply("Sequence", "x", {**LOCATION, "start": 7})
+    await rig.reconcile(key)
     del rig.stored(key)["status"]
-    order(rig, key)
-    assert (await rig.work(key, key), rig.trouble(key)) == ([], "")
+    set_force_new(rig, key)
+    assert (await rig.reconcile(key, key), rig.sync_error(key)) == ([], "")
 
 
-@pytest.mark.parametrize(("kind", "sort"), [("TableConstraint", "hybrid"), ("StreamOnTable", "event")])
+@pytest.mark.parametrize(("kind", "table_type"), [("TableConstraint", "hybrid"), ("StreamOnTable", "event")])
 async def test_unsupported_table_type_is_rejected(
-    rig: Rig, monkeypatch: pytest.MonkeyPatch, kind: str, sort: str
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch, kind: str, table_type: str
 ) -> None:
     observe = SnowflakeClient.observe
 
-    async def flagged(*given: Any, **named: Any) -> Observation | None:
+    async def flagged(*args: Any, **kwargs: Any) -> Observation | None:
         """Set the flag in the row. The emulator returns the column but has no such tables."""
-        seen = await observe(*given, **named)
-        return Observation({**seen.row, f"is_{sort}": "Y"}) if seen and f"is_{sort}" in seen.row else seen
+        observation = await observe(*args, **kwargs)
+        return (
+            Observation({**observation.row, f"is_{table_type}": "Y"})
+            if observation and f"is_{table_type}" in observation.row
+            else observation
+        )
 
     monkeypatch.setattr(SnowflakeClient, "observe", flagged)
     key = rig.apply(kind, "x", BASES[kind])
-    assert not await rig.work(key)
-    assert f"{sort} table" in rig.trouble(key)
+    assert not await rig.reconcile(key)
+    assert f"{table_type} table" in rig.sync_error(key)

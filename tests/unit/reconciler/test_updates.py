@@ -12,221 +12,223 @@ from freehold.observation import Parameter
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
 from freehold_controllers.runtime.work import RetryableError
-from tests.unit.reconciler.world import LONGEST, Died, Fuse, World
+from tests.unit.reconciler.world import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed, ReconcilerEnv
 
-WHOLE: dict[str, Any] = {"managementPolicies": {"createOrAlter": True}}
+CREATE_OR_ALTER: dict[str, Any] = {"managementPolicies": {"createOrAlter": True}}
 DETECT: dict[str, Any] = {"managementPolicies": {"driftPolicy": "detect-only"}}
 
 
-def made(kind: str = "Database", **spec: Any) -> World:
-    return World(Fuse(0, done=False), kind, spec)
+def new_env(kind: str = "Database", **spec: Any) -> ReconcilerEnv:
+    return ReconcilerEnv(CrashPoint(0, done=False), kind, spec)
 
 
 async def test_uncorrectable_drift_is_reported_until_corrected() -> None:
-    world = made()
-    await world.settle()
-    world.snowflake.rows["W"]["comment"] = "theirs"
-    world.snowflake.refuse("ALTER", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
+    env = new_env()
+    await env.settle()
+    env.snowflake.rows["W"]["comment"] = "theirs"
+    env.snowflake.reject("ALTER", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
     with suppress(RetryableError):
-        await world.process()(world.key)
-    assert world.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
-    assert world.reason != "Available"
-    world.snowflake.before = lambda _text: None
-    await world.settle()
-    assert "DriftDetected" not in world.conditions
-    assert world.reason == "Available"
-    assert ("DriftCorrected", 'comment was "theirs", is "ours" now') in world.events
+        await env.new_reconciler()(env.key)
+    assert env.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
+    assert env.reason != "Available"
+    env.snowflake.before = lambda _text: None
+    await env.settle()
+    assert "DriftDetected" not in env.conditions
+    assert env.reason == "Available"
+    assert ("DriftCorrected", 'comment was "theirs", is "ours" now') in env.events
 
 
 async def test_detect_only_drift_is_not_corrected_by_unrelated_change() -> None:
-    world = made("Warehouse", **DETECT)
-    await world.settle()
-    world.snowflake.rows["W"] |= {"comment": "theirs"}
-    world.edit(autoResume=True)
-    world.snowflake.rows["W"] |= {"auto_resume": True}
-    await world.settle()
-    assert not world.answers("ALTER")
-    assert world.reason == "Available"
-    assert world.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
+    env = new_env("Warehouse", **DETECT)
+    await env.settle()
+    env.snowflake.rows["W"] |= {"comment": "theirs"}
+    env.edit(autoResume=True)
+    env.snowflake.rows["W"] |= {"auto_resume": True}
+    await env.settle()
+    assert not env.results("ALTER")
+    assert env.reason == "Available"
+    assert env.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
 
 
 async def test_spec_change_is_applied_after_crash_before_status_update() -> None:
     """Otherwise the next process would treat the change as drift, and detect-only would never apply it."""
-    world = made("Warehouse", **DETECT)
-    await world.settle()
-    world.edit(comment="new")
-    world.snowflake.before = lambda text: world.fuse.__setattr__("at", world.fuse.count) if "ALTER" in text else None
-    await world.settle()
-    assert world.snowflake.rows["W"]["comment"] == "new"
-    assert "DriftDetected" not in world.conditions
+    env = new_env("Warehouse", **DETECT)
+    await env.settle()
+    env.edit(comment="new")
+    env.snowflake.before = lambda text: (
+        env.crash_point.__setattr__("at", env.crash_point.count) if "ALTER" in text else None
+    )
+    await env.settle()
+    assert env.snowflake.rows["W"]["comment"] == "new"
+    assert "DriftDetected" not in env.conditions
 
 
 async def test_spec_change_reverted_after_crash_is_applied() -> None:
-    world = made("Warehouse", **DETECT)
-    await world.settle()
-    world.edit(comment="new")
-    world.snowflake.before = lambda text: (
-        world.fuse.__setattr__("at", world.fuse.count + 1) if "ALTER" in text else None
+    env = new_env("Warehouse", **DETECT)
+    await env.settle()
+    env.edit(comment="new")
+    env.snowflake.before = lambda text: (
+        env.crash_point.__setattr__("at", env.crash_point.count + 1) if "ALTER" in text else None
     )
-    with suppress(Died):
-        await world.process()(world.key)
-    rows = world.snowflake.rows
+    with suppress(ProcessCrashed):
+        await env.new_reconciler()(env.key)
+    rows = env.snowflake.rows
     assert dict(rows["W"])["comment"] == "new"
-    world.edit(comment="ours")
-    await world.settle()
-    assert world.snowflake.rows["W"]["comment"] == "ours"
-    assert "DriftDetected" not in world.conditions
+    env.edit(comment="ours")
+    await env.settle()
+    assert env.snowflake.rows["W"]["comment"] == "ours"
+    assert "DriftDetected" not in env.conditions
 
 
 async def test_detect_only_drift_is_not_corrected_by_create_or_alter() -> None:
-    world = made(managementPolicies={"createOrAlter": True, "driftPolicy": "detect-only"}, logLevel="INFO")
-    world.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
-    await world.settle()
-    world.snowflake.parameters = {"LOG_LEVEL": Parameter("WARN", "DATABASE")}
-    world.edit(comment="new")
-    await world.settle()
-    assert world.snowflake.rows["W"]["comment"] == "new"
-    assert not world.answers("CREATE OR ALTER")
-    assert world.conditions["DriftDetected"]["message"] == 'logLevel is "WARN", should be "INFO"'
+    env = new_env(managementPolicies={"createOrAlter": True, "driftPolicy": "detect-only"}, logLevel="INFO")
+    env.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
+    await env.settle()
+    env.snowflake.parameters = {"LOG_LEVEL": Parameter("WARN", "DATABASE")}
+    env.edit(comment="new")
+    await env.settle()
+    assert env.snowflake.rows["W"]["comment"] == "new"
+    assert not env.results("CREATE OR ALTER")
+    assert env.conditions["DriftDetected"]["message"] == 'logLevel is "WARN", should be "INFO"'
 
 
 @pytest.mark.parametrize("policies", [{}, DETECT])
 async def test_missing_warehouse_is_recreated_or_reported(policies: dict[str, object]) -> None:
-    world = made("Warehouse", **policies)
-    await world.settle()
-    del world.snowflake.rows["W"]
-    await world.settle()
+    env = new_env("Warehouse", **policies)
+    await env.settle()
+    del env.snowflake.rows["W"]
+    await env.settle()
     if policies:
-        assert world.reason == "Vanished"
-        assert world.conditions["DriftDetected"]["reason"] == "Vanished"
-        assert not world.snowflake.rows
+        assert env.reason == "Vanished"
+        assert env.conditions["DriftDetected"]["reason"] == "Vanished"
+        assert not env.snowflake.rows
     else:
-        assert world.reason == "Available"
-        assert ("DriftCorrected", 'warehouse "W" had disappeared and was created anew') in world.events
+        assert env.reason == "Available"
+        assert ("DriftCorrected", 'warehouse "W" had disappeared and was created anew') in env.events
 
 
 async def test_create_or_alter_is_used_when_enabled_and_lossless() -> None:
-    world = made(**WHOLE)
-    await world.settle()
-    world.edit(comment="new")
-    await world.settle()
-    assert world.snowflake.rows["W"]["comment"] == "new"
-    assert world.answers("CREATE OR ALTER") == ["ok"]
-    assert not world.answers("ALTER")
+    env = new_env(**CREATE_OR_ALTER)
+    await env.settle()
+    env.edit(comment="new")
+    await env.settle()
+    assert env.snowflake.rows["W"]["comment"] == "new"
+    assert env.results("CREATE OR ALTER") == ["ok"]
+    assert not env.results("ALTER")
 
 
 @pytest.mark.parametrize("restarted", [False, True])
 async def test_drop_waits_for_in_flight_create_or_alter(restarted: bool) -> None:
-    world = made(**WHOLE)
-    await world.settle()
-    process = world.process()
-    world.edit(comment="new")
+    env = new_env(**CREATE_OR_ALTER)
+    await env.settle()
+    reconciler = env.new_reconciler()
+    env.edit(comment="new")
     lost = OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
-    world.snowflake.refuse("CREATE OR ALTER", lost)
+    env.snowflake.reject("CREATE OR ALTER", lost)
     with suppress(RetryableError):
-        await process(world.key)
-    world.delete()
+        await reconciler(env.key)
+    env.delete()
     if restarted:
-        process = world.process()
+        reconciler = env.new_reconciler()
     with pytest.raises(RetryableError, match="a CREATE OR ALTER of"):
-        await process(world.key)
-    assert not world.answers("DROP")
-    world.monotonic += LONGEST
-    await process(world.key)
-    assert not world.alive
+        await reconciler(env.key)
+    assert not env.results("DROP")
+    env.monotonic += IN_FLIGHT_SECONDS
+    await reconciler(env.key)
+    assert not env.exists
 
 
 async def test_drop_does_not_wait_for_completed_create_or_alter() -> None:
-    world = made(**WHOLE)
-    process = world.process()
-    await process(world.key)
-    world.edit(comment="new")
-    await process(world.key)
-    assert world.answers("CREATE OR ALTER") == ["ok"]
-    world.delete()
-    await process(world.key)
-    assert not world.alive
+    env = new_env(**CREATE_OR_ALTER)
+    reconciler = env.new_reconciler()
+    await reconciler(env.key)
+    env.edit(comment="new")
+    await reconciler(env.key)
+    assert env.results("CREATE OR ALTER") == ["ok"]
+    env.delete()
+    await reconciler(env.key)
+    assert not env.exists
 
 
 async def test_alter_is_used_when_unmanaged_parameter_is_set() -> None:
-    world = made(**WHOLE)
-    await world.settle()
-    world.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
-    world.edit(comment="new")
-    await world.settle()
-    assert world.answers("ALTER") == ["ok"]
-    assert not world.answers("CREATE OR ALTER")
+    env = new_env(**CREATE_OR_ALTER)
+    await env.settle()
+    env.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
+    env.edit(comment="new")
+    await env.settle()
+    assert env.results("ALTER") == ["ok"]
+    assert not env.results("CREATE OR ALTER")
 
 
 @pytest.mark.parametrize(("number", "sqlstate"), [(1003, "42000"), (2, "0A000")])
 async def test_unsupported_create_or_alter_falls_back_to_alter_and_is_not_retried(number: int, sqlstate: str) -> None:
-    world = made(**WHOLE)
-    await world.settle()
-    asked: list[str] = []
+    env = new_env(**CREATE_OR_ALTER)
+    await env.settle()
+    rejected: list[str] = []
 
     def refuse(text: str) -> None:
         if text.startswith("CREATE OR ALTER"):
-            asked.append(text)
+            rejected.append(text)
             raise SnowflakeError("unsupported", number=number, sqlstate=sqlstate)
 
-    world.snowflake.before = refuse
-    process = world.process()
+    env.snowflake.before = refuse
+    reconciler = env.new_reconciler()
     for comment in ("new", "newer"):
-        world.edit(comment=comment)
-        await process(world.key)
-        assert world.reason == "Available"
-    assert world.answers("ALTER") == ["ok", "ok"]
-    assert len(asked) == 1
-    assert not [reason for reason, _ in world.events if reason not in ("Created", "Updated")]
-    assert world.kube.objects[world.place]["spec"]["managementPolicies"] == {"createOrAlter": True}
+        env.edit(comment=comment)
+        await reconciler(env.key)
+        assert env.reason == "Available"
+    assert env.results("ALTER") == ["ok", "ok"]
+    assert len(rejected) == 1
+    assert not [reason for reason, _ in env.events if reason not in ("Created", "Updated")]
+    assert env.kube.objects[env.store_key]["spec"]["managementPolicies"] == {"createOrAlter": True}
 
 
 async def test_unmanaged_parameters_appear_in_status_but_not_in_spec() -> None:
-    world = made()
-    world.snowflake.parameters = {
+    env = new_env()
+    env.snowflake.parameters = {
         "LOG_LEVEL": Parameter("INFO", "ACCOUNT"),
         "DATA_RETENTION_TIME_IN_DAYS": Parameter("1", ""),
     }
-    before = dict(world.kube.objects[world.place]["spec"])
-    await world.settle()
-    assert world.status["parameters"] == {"logLevel": "INFO", "dataRetentionTimeInDays": "1"}
-    assert world.kube.objects[world.place]["spec"] == before
-    world.edit(logLevel="INFO")
-    await world.settle()
-    assert world.status["parameters"] == {"dataRetentionTimeInDays": "1"}
+    before = dict(env.kube.objects[env.store_key]["spec"])
+    await env.settle()
+    assert env.status["parameters"] == {"logLevel": "INFO", "dataRetentionTimeInDays": "1"}
+    assert env.kube.objects[env.store_key]["spec"] == before
+    env.edit(logLevel="INFO")
+    await env.settle()
+    assert env.status["parameters"] == {"dataRetentionTimeInDays": "1"}
 
 
 @pytest.mark.parametrize("policy", ["paused", "deletionPolicy"])
 async def test_policies_and_pause_do_not_change_spec_hash(policy: str) -> None:
-    world = made()
-    await world.settle()
-    applied = world.status["lastAppliedSpecHash"]
-    world.edit(**({"paused": False} if policy == "paused" else {"deletionPolicy": "Orphan"}))
-    await world.settle()
-    assert world.status["lastAppliedSpecHash"] == applied
-    world.edit(comment="new")
-    await world.settle()
-    assert world.status["lastAppliedSpecHash"] != applied
+    env = new_env()
+    await env.settle()
+    applied = env.status["lastAppliedSpecHash"]
+    env.edit(**({"paused": False} if policy == "paused" else {"deletionPolicy": "Orphan"}))
+    await env.settle()
+    assert env.status["lastAppliedSpecHash"] == applied
+    env.edit(comment="new")
+    await env.settle()
+    assert env.status["lastAppliedSpecHash"] != applied
 
 
 async def test_first_field_set_by_user_is_not_drift() -> None:
-    world = made(comment=None)
-    await world.settle()
-    world.edit(transient=True)
-    await world.settle()
-    assert world.reason == "ImmutableField"
+    env = new_env(comment=None)
+    await env.settle()
+    env.edit(transient=True)
+    await env.settle()
+    assert env.reason == "ImmutableField"
 
 
 async def test_status_is_not_written_to_resource_recreated_during_reconcile() -> None:
     """With the old status, fields that the new resource never had would count as removed."""
-    world = made("Warehouse")
+    env = new_env("Warehouse")
 
-    def apply_anew(text: str) -> None:
+    def recreate_resource(text: str) -> None:
         if text.startswith("CREATE"):
-            world.kube.remove(world.path, "x", "n")
-            world.declare()
+            env.kube.remove(env.path, "x", "n")
+            env.apply_resource()
 
-    world.snowflake.before = apply_anew
+    env.snowflake.before = recreate_resource
     with pytest.raises(Conflict):
-        await world.process()(world.key)
-    assert "status" not in world.kube.objects[world.place]
+        await env.new_reconciler()(env.key)
+    assert "status" not in env.kube.objects[env.store_key]

@@ -18,7 +18,7 @@ WAREHOUSE, DATABASE = Key("Warehouse", "n", "wh"), Key("Database", "n", "db")
 
 
 def resource(key: Key, *, ready: str = "True", generation: int = 1, **status: Any) -> Object:
-    told = {
+    condition = {
         "type": "Ready",
         "status": ready,
         "reason": "R",
@@ -27,12 +27,12 @@ def resource(key: Key, *, ready: str = "True", generation: int = 1, **status: An
         "observedGeneration": generation,
     }
     metadata = {"name": key.name, "namespace": key.namespace, "generation": generation, "uid": "u"}
-    return Object({"kind": key.kind, "metadata": metadata, "status": {"conditions": [told], **status}})
+    return Object({"kind": key.kind, "metadata": metadata, "status": {"conditions": [condition], **status}})
 
 
 def claim(name: str, *parts: str, holder: str = "x", kind: str = "Schema", account: str = "R.A") -> Object:
-    held = Holder(group="snowflake.freehold.dev", kind=kind, namespace="n", name=holder, uid="u")
-    spec = new_claim(Identity(account, "SCHEMA", Name(parts)), "O.A", held).spec
+    claim_holder = Holder(group="snowflake.freehold.dev", kind=kind, namespace="n", name=holder, uid="u")
+    spec = new_claim(Identity(account, "SCHEMA", Name(parts)), "O.A", claim_holder).spec
     return Object(
         {
             "kind": "Claim",
@@ -42,10 +42,10 @@ def claim(name: str, *parts: str, holder: str = "x", kind: str = "Schema", accou
     )
 
 
-def handing_over(to: str) -> Object:
-    found = resource(DATABASE).raw
-    metadata = {**found["metadata"], "annotations": {"freehold.dev/hand-over-to": to}}
-    return Object({**found, "metadata": metadata})
+def with_transfer_annotation(to: str) -> Object:
+    result = resource(DATABASE).raw
+    metadata = {**result["metadata"], "annotations": {"freehold.dev/hand-over-to": to}}
+    return Object({**result, "metadata": metadata})
 
 
 CHANGES = [
@@ -55,46 +55,48 @@ CHANGES = [
     ("it becomes ready", resource(DATABASE, ready="False"), resource(DATABASE), True),
     ("its spec changes", resource(DATABASE), resource(DATABASE, generation=2), True),
     ("its account is proven", resource(DATABASE), resource(DATABASE, account={"key": "R.A"}), True),
-    ("it is to be handed over", resource(DATABASE), handing_over("m/y"), True),
+    ("it is to be handed over", resource(DATABASE), with_transfer_annotation("m/y"), True),
     ("something else of its status changes", resource(DATABASE), resource(DATABASE, showOutput={"a": "b"}), False),
 ]
 
 
-@pytest.mark.parametrize(("before", "after", "wakes"), [pytest.param(*r[1:], id=r[0]) for r in CHANGES])
-def test_dependents_are_enqueued_on_relevant_changes(before: Object | None, after: Object | None, wakes: bool) -> None:
-    following = DependencyTracker()
-    following.track(WAREHOUSE, DATABASE)
-    assert [key for key, _ in following.keys_to_enqueue(before, after)] == ([WAREHOUSE] if wakes else [])
+@pytest.mark.parametrize(("before", "after", "enqueues"), [pytest.param(*r[1:], id=r[0]) for r in CHANGES])
+def test_dependents_are_enqueued_on_relevant_changes(
+    before: Object | None, after: Object | None, enqueues: bool
+) -> None:
+    tracker = DependencyTracker()
+    tracker.track(WAREHOUSE, DATABASE)
+    assert [key for key, _ in tracker.keys_to_enqueue(before, after)] == ([WAREHOUSE] if enqueues else [])
 
 
 def test_forgotten_dependent_is_not_enqueued() -> None:
-    following = DependencyTracker()
-    following.track(WAREHOUSE, DATABASE)
-    following.forget(WAREHOUSE)
-    assert not following.keys_to_enqueue(None, resource(DATABASE))
+    tracker = DependencyTracker()
+    tracker.track(WAREHOUSE, DATABASE)
+    tracker.forget(WAREHOUSE)
+    assert not tracker.keys_to_enqueue(None, resource(DATABASE))
 
 
 def test_claim_change_enqueues_only_if_holder_changes() -> None:
-    following = DependencyTracker()
-    following.track(WAREHOUSE, Key("Claim", "", "c"))
+    tracker = DependencyTracker()
+    tracker.track(WAREHOUSE, Key("Claim", "", "c"))
     before = claim("c", "D", "S")
-    attested = Object({**before.raw, "spec": {**before.spec, "mark": {"attempt": 1, "outcome": "done"}}})
-    assert not following.keys_to_enqueue(before, attested)
-    assert following.keys_to_enqueue(before, claim("c", "D", "S", holder="y"))
-    assert following.keys_to_enqueue(before, None)
+    with_attempt = Object({**before.raw, "spec": {**before.spec, "mark": {"attempt": 1, "outcome": "done"}}})
+    assert not tracker.keys_to_enqueue(before, with_attempt)
+    assert tracker.keys_to_enqueue(before, claim("c", "D", "S", holder="y"))
+    assert tracker.keys_to_enqueue(before, None)
 
 
 def test_new_claim_enqueues_all_dependents_except_its_holder() -> None:
-    following, made = DependencyTracker(), claim("c", "D", "S")
-    holder = made.spec["holder"]
+    tracker, created = DependencyTracker(), claim("c", "D", "S")
+    holder = created.spec["holder"]
     author, other = (Key(holder["kind"], holder["namespace"], name) for name in (holder["name"], "other"))
     for each in (author, other):
-        following.track(each, made.key)
-    assert [key for key, _ in following.keys_to_enqueue(None, made)] == [other]
+        tracker.track(each, created.key)
+    assert [key for key, _ in tracker.keys_to_enqueue(None, created)] == [other]
 
 
 def test_index_finds_claims_inside_container() -> None:
-    inventory = ClaimIndex()
+    index = ClaimIndex()
     for each in (
         claim("a", "D", "S"),
         claim("b", "D", "S2", holder="y"),
@@ -103,26 +105,24 @@ def test_index_finds_claims_inside_container() -> None:
         claim("e", "D", "S", account="R.B"),
         claim("f", "D", "P", kind="Unheard"),
     ):
-        inventory.on_change(None, each)
-    inventory.on_change(claim("b", "D", "S2", holder="y"), None)
-    found = list(inventory.children_of(Identity("R.A", "DATABASE", Name(("D",)))))
-    assert [(name, holder.name) for name, holder in found] == [("a", "x")]
-    assert not list(inventory.children_of(Identity("R.A", "WAREHOUSE", Name(("D",)))))
+        index.on_change(None, each)
+    index.on_change(claim("b", "D", "S2", holder="y"), None)
+    result = list(index.children_of(Identity("R.A", "DATABASE", Name(("D",)))))
+    assert [(name, holder.name) for name, holder in result] == [("a", "x")]
+    assert not list(index.children_of(Identity("R.A", "WAREHOUSE", Name(("D",)))))
 
 
 def test_index_finds_claims_by_holder_name() -> None:
-    inventory = ClaimIndex()
-    mine = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="n", name="x", uid="another")
-    inventory.on_change(None, claim("a", "D", "S"))
-    inventory.on_change(None, claim("b", "D", "S2"))
-    inventory.on_change(None, claim("c", "D", "S3", holder="y"))
-    assert inventory.held_by(mine) == {"a", "b"}
-    inventory.on_change(claim("a", "D", "S"), claim("a", "D", "S", holder="y"))
-    inventory.on_change(claim("b", "D", "S2"), None)
-    assert not inventory.held_by(mine)
-    assert [(holder[-1], dict(claims)) for holder, claims in inventory.holders.items()] == [
-        ("y", {"a": False, "c": False})
-    ]
+    index = ClaimIndex()
+    own_holder = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="n", name="x", uid="another")
+    index.on_change(None, claim("a", "D", "S"))
+    index.on_change(None, claim("b", "D", "S2"))
+    index.on_change(None, claim("c", "D", "S3", holder="y"))
+    assert index.held_by(own_holder) == {"a", "b"}
+    index.on_change(claim("a", "D", "S"), claim("a", "D", "S", holder="y"))
+    index.on_change(claim("b", "D", "S2"), None)
+    assert not index.held_by(own_holder)
+    assert [(holder[-1], dict(claims)) for holder, claims in index.holders.items()] == [("y", {"a": False, "c": False})]
 
 
 def test_statement_is_in_flight_until_timeout() -> None:

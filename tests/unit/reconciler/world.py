@@ -41,12 +41,12 @@ from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.reconciler.secret import CachedSecret, SecretCache
 from freehold_controllers.reconciler.services import Dependencies
 from freehold_controllers.runtime.work import RetryableError
-from tests.harness.memory import MemoryKube, copied
+from tests.harness.memory import MemoryKube, deep_copy
 
 KEY = Key("Warehouse", "n", "x")
-LONGEST = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
+IN_FLIGHT_SECONDS = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
 """Seconds after which no statement can still be in flight."""
-BEGIN = datetime(2026, 11, 30, 12, tzinfo=UTC)
+START_TIME = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SETTINGS = ConnectionSettings("n/default", "O-A", "host", 443, "U", "R", None, Password("Secret n/default", "p"))
 ACCOUNT = Account(key="R.A", name="O.A")
 DEFINITIONS = ResourceType(
@@ -54,12 +54,12 @@ DEFINITIONS = ResourceType(
 )
 
 
-class Died(Exception):
+class ProcessCrashed(Exception):
     """Simulates a crash of the controller process."""
 
 
 @dataclass
-class Fuse:
+class CrashPoint:
     """Crashes the process at one request.
 
     Attributes:
@@ -73,66 +73,66 @@ class Fuse:
     count: int = 0
 
     @property
-    def blown(self) -> bool:
+    def reached(self) -> bool:
         return self.count >= self.at
 
     def before(self) -> None:
         self.count += 1
         if self.count == self.at and not self.done:
-            raise Died
+            raise ProcessCrashed
 
     def after(self) -> None:
         if self.count == self.at and self.done:
-            raise Died
+            raise ProcessCrashed
 
 
-class Api(MemoryKube):
+class CrashingKube(MemoryKube):
     """An in-memory API server with status, finalizers, deletion and crash injection.
 
     Attributes:
         delay_ticks: Returns the number of event loop iterations by which to delay a request.
     """
 
-    def __init__(self, fuse: Fuse) -> None:
+    def __init__(self, crash_point: CrashPoint) -> None:
         super().__init__()
-        self.fuse = fuse
-        self.turns: Callable[[], int] = lambda: 0
+        self.crash_point = crash_point
+        self.delay_ticks: Callable[[], int] = lambda: 0
 
-    async def _arrive(self) -> None:
-        for _ in range(self.turns()):
+    async def _before_request(self) -> None:
+        for _ in range(self.delay_ticks()):
             await asyncio.sleep(0)
-        self.fuse.before()
+        self.crash_point.before()
 
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
-        await self._arrive()
+        await self._before_request()
         return await super().get(path, name, namespace)
 
     async def create(
         self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
     ) -> Object:
-        await self._arrive()
+        await self._before_request()
         created = await super().create(path, body, namespace)
-        self.fuse.after()
+        self.crash_point.after()
         return created
 
     async def replace(self, path: ResourceType, body: Mapping[str, Any], **_: Any) -> Object:
-        await self._arrive()
+        await self._before_request()
         replaced = await super().replace(path, body)
-        self.fuse.after()
+        self.crash_point.after()
         return replaced
 
     async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
-        await self._arrive()
+        await self._before_request()
         await super().delete(path, name, namespace, **preconditions)
-        self.fuse.after()
+        self.crash_point.after()
 
     async def apply(
         self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **_: Any
     ) -> Object:
-        await self._arrive()
-        found = self._find_as_read(path, namespace, name, body)
-        stored = self._store(path, {**found, "status": dict(body["status"])})
-        self.fuse.after()
+        await self._before_request()
+        existing = self._find_unmodified(path, namespace, name, body)
+        stored = self._store(path, {**existing, "status": dict(body["status"])})
+        self.crash_point.after()
         return stored
 
     async def patch(
@@ -145,17 +145,17 @@ class Api(MemoryKube):
         subresource: str | None = None,
         **_: Any,
     ) -> Object:
-        await self._arrive()
-        stored = self._find_as_read(path, namespace, name, body)
+        await self._before_request()
+        stored = self._find_unmodified(path, namespace, name, body)
         if subresource:
             changed = self._store(path, {**stored, "status": {**stored.get("status", {}), **body["status"]}})
-            self.fuse.after()
+            self.crash_point.after()
             return changed
         metadata = {**stored["metadata"], "finalizers": body["metadata"]["finalizers"]}
         changed = self._store(path, {**stored, "metadata": metadata})
         if changed.deleting and not changed.finalizers:
             self.remove(path, name, namespace or "")
-        self.fuse.after()
+        self.crash_point.after()
         return changed
 
 
@@ -175,38 +175,44 @@ class MemorySnowflake(SnowflakeClient):
         before: Called before each statement. It may raise or change the stored rows.
     """
 
-    def __init__(self, fuse: Fuse) -> None:
+    def __init__(self, crash_point: CrashPoint) -> None:
         super().__init__("test")
-        self.fuse = fuse
+        self.crash_point = crash_point
         self.rows: dict[str, dict[str, object]] = {}
-        self.snapshot: dict[str, dict[str, object]] = {}
-        self.looks = 0
+        self.cached_rows: dict[str, dict[str, object]] = {}
+        self.observations = 0
         self.sent: list[tuple[str, str]] = []
         self.texts: list[str] = []
         self.content: tuple[Row, ...] = ()
         self.parameters: dict[str, Parameter] = {}
         self.owner = "R"
-        self.asked_what_it_sees = 0
+        self.visibility_checks = 0
         self.before: Callable[[str], None] = lambda _text: None
-        self._now = (BEGIN + timedelta(seconds=number) for number in itertools.count())
+        self._now = (START_TIME + timedelta(seconds=number) for number in itertools.count())
 
-    def _note(self, verb: str, text: str, answer: str) -> None:
-        self.sent.append((verb, answer))
+    def _record(self, verb: str, text: str, result: str) -> None:
+        self.sent.append((verb, result))
         self.texts.append(text)
 
-    def make(self, name: str, comment: str = "", owner: str = "R", options: str = "") -> None:
-        born = next(self._now)
-        self.rows[name] = {"name": name, "created_on": born, "owner": owner, "comment": comment, "options": options}
+    def add_object(self, name: str, comment: str = "", owner: str = "R", options: str = "") -> None:
+        created_on = next(self._now)
+        self.rows[name] = {
+            "name": name,
+            "created_on": created_on,
+            "owner": owner,
+            "comment": comment,
+            "options": options,
+        }
         # Columns of SHOW USERS.
         self.rows[name] |= {"login_name": name.upper(), "has_password": True}
 
-    def refuse(self, verb: str, error: SnowflakeError, *, times: int = 1000) -> None:
+    def reject(self, verb: str, error: SnowflakeError, *, times: int = 1000) -> None:
         """Reject the next `times` statements that start with `verb`."""
-        left = iter([error] * times)
+        remaining = iter([error] * times)
 
         def before(text: str) -> None:
-            if text.startswith(verb) and (found := next(left, None)):
-                raise found
+            if text.startswith(verb) and (next_error := next(remaining, None)):
+                raise next_error
 
         self.before = before
 
@@ -220,32 +226,32 @@ class MemorySnowflake(SnowflakeClient):
         precondition: Callable[[], None] = lambda: None,
     ) -> StatementResult:
         precondition()
-        self.fuse.before()
-        return await self.answer(statement)
+        self.crash_point.before()
+        return await self.respond(statement)
 
-    async def answer(self, statement: Sql) -> StatementResult:
+    async def respond(self, statement: Sql) -> StatementResult:
         """Execute a statement after the pre-request crash point has passed."""
         self.before(statement.text)
         if statement.text.startswith("SHOW") or "PUBLIC" in statement.text:
-            self._note(statement.text, statement.text, "ok")
+            self._record(statement.text, statement.text, "ok")
             return StatementResult(self.content, "query")
         pattern = r'^(\w+(?: OR ALTER)?)(?: (TRANSIENT))? (?:WAREHOUSE|DATABASE|USER) "(\w+)"'
         verb, options, name = re.findall(pattern, statement.text)[0]
         comment = re.findall(r"COMMENT = '(\w*)'", statement.text)
         if verb == "CREATE" and name in self.rows:
-            self._note(verb, statement.text, "002002")
+            self._record(verb, statement.text, "002002")
             raise SnowflakeError("exists", number=2002, sqlstate="42710")
         if verb != "CREATE" and name not in self.rows:
-            self._note(verb, statement.text, "002003")
+            self._record(verb, statement.text, "002003")
             raise SnowflakeError("doesn't exist or not authorized", number=2003, sqlstate="02000")
-        self._note(verb, statement.text, "ok")
+        self._record(verb, statement.text, "ok")
         if verb == "CREATE":
-            self.make(name, comment[0] if comment else "", self.owner, options)
+            self.add_object(name, comment[0] if comment else "", self.owner, options)
         elif verb == "DROP":
             del self.rows[name]
         elif comment:
             self.rows[name]["comment"] = comment[0]
-        self.fuse.after()
+        self.crash_point.after()
         return StatementResult((), "query")
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
@@ -262,37 +268,37 @@ class MemorySnowflake(SnowflakeClient):
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,
     ) -> Observation | None:
-        self.fuse.before()
-        if not_before is not None and (row := self.snapshot.get(target.parts[-1])):
+        self.crash_point.before()
+        if not_before is not None and (row := self.cached_rows.get(target.parts[-1])):
             return Observation(dict(row), dict(self.parameters), {}, cached=True)
-        self.looks += 1
+        self.observations += 1
         row = self.rows.get(target.parts[-1])
         return Observation(dict(row), dict(self.parameters), {}, kind.unreadable_reason(row)) if row else None
 
     async def can_see_all_objects(self, *_: Any) -> bool:
-        self.fuse.before()
-        self.asked_what_it_sees += 1
+        self.crash_point.before()
+        self.visibility_checks += 1
         return True
 
     async def current_time(self, *_: Any) -> datetime:
-        self.fuse.before()
+        self.crash_point.before()
         return next(self._now)
 
 
-class Copies(Reflector):
+class FrozenReflector(Reflector):
     """An informer cache that is frozen at the time of its creation."""
 
     def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
         super().__init__(kube, path)
-        found = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
-        self._found = {(at, name): Object(copied(body)) for at, name, body in found if body["kind"] == path.kind}
+        entries = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
+        self._frozen = {(at, name): Object(deep_copy(body)) for at, name, body in entries if body["kind"] == path.kind}
 
     @property
     def store(self) -> Mapping[tuple[str, str], Object]:
-        return self._found
+        return self._frozen
 
 
-class Notes(EventRecorder):
+class ListRecorder(EventRecorder):
     """Records events in a list as (reason, message)."""
 
     def __init__(self, events: list[tuple[str, str]]) -> None:
@@ -302,7 +308,7 @@ class Notes(EventRecorder):
         self._events.append((str(reason), note))
 
 
-class Access(Connector):
+class FakeConnector(Connector):
     """A connector whose ProviderConfig is always verified.
 
     Attributes:
@@ -310,17 +316,17 @@ class Access(Connector):
     """
 
     def __init__(self, account: Account) -> None:
-        self.given = ResyncIntervals()
+        self.configured_intervals = ResyncIntervals()
         self._account = account
 
     def intervals(self, *_: str) -> ResyncIntervals:
-        return self.given
+        return self.configured_intervals
 
     async def login(self, *_: Any, **__: Any) -> VerifiedLogin:
         return VerifiedLogin(SETTINGS, "R", self._account)
 
 
-class Held(SecretCache):
+class FakeSecrets(SecretCache):
     """Serves Secrets from a mapping.
 
     Attributes:
@@ -330,7 +336,7 @@ class Held(SecretCache):
     def __init__(self, data: Mapping[str, tuple[str, Mapping[str, str]]]) -> None:
         self.data = data
 
-    async def read(self, _asker: Key, namespace: str, name: str) -> CachedSecret:
+    async def read(self, _requester: Key, namespace: str, name: str) -> CachedSecret:
         if name not in self.data:
             return CachedSecret(None, None)
         uid, values = self.data[name]
@@ -338,7 +344,7 @@ class Held(SecretCache):
         return CachedSecret("1", {key: value.encode() for key, value in values.items()}, head)
 
 
-def services(
+def build_dependencies(
     kube: MemoryKube,
     snowflake: SnowflakeClient,
     monotonic: Callable[[], float],
@@ -351,7 +357,7 @@ def services(
     """Return the dependencies of a newly started controller process."""
     watched = (NAMESPACES, *(each.path for each in RESOURCES))
     reflectors = {path.kind: Reflector(kube, path) for path in watched}
-    reflectors[PROVIDER_CONFIG.kind] = Copies(kube, PROVIDER_CONFIG.path)
+    reflectors[PROVIDER_CONFIG.kind] = FrozenReflector(kube, PROVIDER_CONFIG.path)
     for each in reflectors.values():
         each.synced.set()
     return Dependencies(
@@ -360,9 +366,9 @@ def services(
         manager="freehold-account",
         store=ClaimStore(kube),
         snowflake=snowflake,
-        connector=Access(account),
-        secrets=Held(secrets or {}),
-        recorder=Notes(events),
+        connector=FakeConnector(account),
+        secrets=FakeSecrets(secrets or {}),
+        recorder=ListRecorder(events),
         tracker=DependencyTracker(),
         claim_index=ClaimIndex(),
         reflectors=reflectors,
@@ -375,13 +381,13 @@ def services(
 
 
 @dataclass
-class World:
+class ReconcilerEnv:
     """A resource with the API server and Snowflake account, which survive a controller crash."""
 
-    fuse: Fuse
+    crash_point: CrashPoint
     kind: str = "Warehouse"
     spec: Mapping[str, Any] = field(default_factory=dict)
-    kube: Api = field(init=False)
+    kube: CrashingKube = field(init=False)
     snowflake: MemorySnowflake = field(init=False)
     monotonic: float = 0.0
     events: list[tuple[str, str]] = field(default_factory=list)
@@ -390,27 +396,27 @@ class World:
     secrets: dict[str, tuple[str, dict[str, str]]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.kube, self.snowflake = Api(self.fuse), MemorySnowflake(self.fuse)
+        self.kube, self.snowflake = CrashingKube(self.crash_point), MemorySnowflake(self.crash_point)
         account = self.account.model_dump()
         config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": account})
         self.path = KINDS[self.kind].resource.path
-        self.place = (self.path.plural, "n", "x")
+        self.store_key = (self.path.plural, "n", "x")
         self.key = Key(self.kind, "n", "x")
-        self.define()
-        self.declare()
+        self.apply_crd()
+        self.apply_resource()
 
-    def define(self, **metadata: str) -> None:
+    def apply_crd(self, **metadata: str) -> None:
         """Apply the CRD of the kind."""
         self.kube.put(DEFINITIONS, f"{self.path.plural}.snowflake.freehold.dev", metadata=metadata)
 
-    def declare(self) -> None:
+    def apply_resource(self) -> None:
         """Apply the resource."""
         spec = {"name": "W", "comment": "ours", **self.spec}
         self.kube.put(self.path, "x", "n", metadata={"generation": 1}, spec=spec)
 
-    def process(self) -> ManagedReconciler:
-        found = services(
+    def new_reconciler(self) -> ManagedReconciler:
+        dependencies = build_dependencies(
             self.kube,
             self.snowflake,
             lambda: self.monotonic,
@@ -419,19 +425,19 @@ class World:
             account=self.account,
             secrets=self.secrets,
         )
-        self.inventory, self.reflectors = found.claim_index, found.reflectors
-        return ManagedReconciler(found)
+        self.claim_index, self.reflectors = dependencies.claim_index, dependencies.reflectors
+        return ManagedReconciler(dependencies)
 
     async def settle(self) -> None:
         """Reconcile until done, with a new reconciler after each crash."""
-        reconcile = self.process()
+        reconcile = self.new_reconciler()
         for _ in range(30):
             try:
                 await reconcile(self.key)
-            except Died:
-                reconcile = self.process()
+            except ProcessCrashed:
+                reconcile = self.new_reconciler()
             except RetryableError:
-                self.monotonic += LONGEST / 4
+                self.monotonic += IN_FLIGHT_SECONDS / 4
             else:
                 return
         raise AssertionError("never done")
@@ -439,38 +445,38 @@ class World:
     def delete(self) -> None:
         """Delete the resource as `kubectl delete` does."""
         with suppress(KeyError):
-            stored = self.kube.objects[self.place]
+            stored = self.kube.objects[self.store_key]
             stored["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
             if not stored["metadata"].get("finalizers"):
                 self.kube.remove(self.path, "x", "n")
 
     def annotate(self, **annotations: str) -> None:
         """Replace the annotations. Names get the freehold.dev/ prefix, and underscores become hyphens."""
-        ours = {f"freehold.dev/{name.replace('_', '-')}": value for name, value in annotations.items()}
-        self.kube.objects[self.place]["metadata"]["annotations"] = ours
+        prefixed = {f"freehold.dev/{name.replace('_', '-')}": value for name, value in annotations.items()}
+        self.kube.objects[self.store_key]["metadata"]["annotations"] = prefixed
 
-    def join(self, **spec: Any) -> Key:
+    def add_second_resource(self, **spec: Any) -> Key:
         """Create resource m/y for the same object and return its key."""
         config = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         self.kube.put(PROVIDER_CONFIG.path, "default", "m", spec=config["spec"], status=config["status"])
-        wanted = {**self.kube.objects[self.place]["spec"], **spec}
-        self.kube.put(self.path, "y", "m", metadata={"generation": 1}, spec=wanted)
+        merged = {**self.kube.objects[self.store_key]["spec"], **spec}
+        self.kube.put(self.path, "y", "m", metadata={"generation": 1}, spec=merged)
         return Key(self.kind, "m", "y")
 
     def edit(self, **spec: Any) -> str:
         """Update the spec and return the force-new hash for it."""
-        stored = self.kube.objects[self.place]
+        stored = self.kube.objects[self.store_key]
         stored["metadata"]["generation"] += 1
         stored["spec"] |= spec
         kind = KINDS[self.kind]
         return fingerprint.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
 
-    def learn(self) -> None:
+    def sync_claim_index(self) -> None:
         """Add all stored claims to the claim index."""
         for each in self.stored_claims:
-            self.inventory.on_change(None, each)
+            self.claim_index.on_change(None, each)
 
-    def provide(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
+    def update_provider(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
         """Update the ProviderConfig's spec and replace its annotations."""
         stored = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         stored["spec"] = {**stored["spec"], **spec}
@@ -497,8 +503,8 @@ class World:
     @property
     def status(self) -> dict[str, Any]:
         """The resource's status."""
-        found: dict[str, Any] = self.kube.objects[self.place]["status"]
-        return found
+        status: dict[str, Any] = self.kube.objects[self.store_key]["status"]
+        return status
 
     @property
     def conditions(self) -> dict[str, dict[str, Any]]:
@@ -510,45 +516,47 @@ class World:
         return str(self.conditions["Ready"]["message"])
 
     @property
-    def alive(self) -> bool:
+    def exists(self) -> bool:
         """True if the resource exists."""
-        return self.place in self.kube.objects
+        return self.store_key in self.kube.objects
 
     @property
     def claims(self) -> list[dict[str, Any]]:
         return [each.raw["spec"] for each in self.stored_claims]
 
     @property
-    def written(self) -> list[tuple[str, str]]:
+    def writes(self) -> list[tuple[str, str]]:
         """Verb and result of each statement other than SHOW."""
         return [each for each in self.snowflake.sent if not each[0].startswith("SHOW")]
 
-    def answers(self, verb: str) -> list[str]:
-        return [answer for sent, answer in self.snowflake.sent if sent == verb]
+    def results(self, verb: str) -> list[str]:
+        return [result for sent, result in self.snowflake.sent if sent == verb]
 
 
-async def each_death(story: Callable[[World], Awaitable[None]], *, done: bool, kind: str = "Warehouse") -> int:
+async def crash_at_each_request(
+    scenario: Callable[[ReconcilerEnv], Awaitable[None]], *, done: bool, kind: str = "Warehouse"
+) -> int:
     """Run a scenario once per request, crashing at that request, and return the number of requests."""
     for at in itertools.count(1):
-        world = World(Fuse(at, done), kind)
-        await story(world)
-        if not world.fuse.blown:
+        env = ReconcilerEnv(CrashPoint(at, done), kind)
+        await scenario(env)
+        if not env.crash_point.reached:
             return at - 1
     raise AssertionError
 
 
-async def deleted_with_a_lost_answer() -> World:
+async def deleted_with_lost_response() -> ReconcilerEnv:
     """Return an environment in which a DROP lost its response and has not taken effect yet."""
-    world = World(Fuse(0, done=False))
-    await world.settle()
-    world.delete()
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.delete()
 
-    def lose(text: str) -> None:
+    def lose_response(text: str) -> None:
         if text.startswith("DROP"):
             raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
 
-    world.snowflake.before = lose
+    env.snowflake.before = lose_response
     with suppress(RetryableError):
-        await world.process()(world.key)
-    world.snowflake.before = lambda _text: None
-    return world
+        await env.new_reconciler()(env.key)
+    env.snowflake.before = lambda _text: None
+    return env

@@ -12,8 +12,8 @@ WAREHOUSES = "snowflake.freehold.dev_warehouses.yaml"
 RULES = "x-kubernetes-validations"
 
 
-def told(old: str, new: str) -> list[str]:
-    return list(narrowing.of_schema(yaml.safe_load(old), yaml.safe_load(new), "spec"))
+def breaking_changes(old: str, new: str) -> list[str]:
+    return list(narrowing.schema_breaks(yaml.safe_load(old), yaml.safe_load(new), "spec"))
 
 
 @pytest.mark.parametrize(
@@ -34,13 +34,13 @@ def told(old: str, new: str) -> list[str]:
     ],
 )
 def test_narrowing_is_breaking_and_widening_is_not(wide: str, narrow: str, line: str) -> None:
-    assert told(wide, narrow) == [line]
-    assert not told(narrow, wide)
+    assert breaking_changes(wide, narrow) == [line]
+    assert not breaking_changes(narrow, wide)
 
 
 @pytest.mark.parametrize("keyword", ["type", "default", "pattern", "x-kubernetes-list-type"])
 def test_changed_keyword_is_breaking(keyword: str) -> None:
-    assert told(f"{keyword}: a", f"{keyword}: b") == [f"spec: {keyword} was a, is b"]
+    assert breaking_changes(f"{keyword}: a", f"{keyword}: b") == [f"spec: {keyword} was a, is b"]
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_changed_keyword_is_breaking(keyword: str) -> None:
     ],
 )
 def test_change_that_affects_no_existing_resource_is_compatible(new: str) -> None:
-    assert not told("{}", new)
+    assert not breaking_changes("{}", new)
 
 
 @pytest.fixture

@@ -19,18 +19,18 @@ from freehold_controllers.runtime.member import Replica as Member
 from freehold_controllers.runtime.partitions import NotActive
 from freehold_controllers.runtime.rivals import OverlappingInstallations
 from freehold_controllers.runtime.settings import ManagerSettings
-from tests.harness.memory import MemoryKube, Place
+from tests.harness.memory import MemoryKube, StorageKey
 
 T = TypeVar("T")
 
 NAME = "freehold-schema"
 NAMESPACE = "freehold"
-LEASE = 15
-GRACE = 25
-TICK = 0.05
+LEASE_SECONDS = 15
+GRACE_SECONDS = 25
+TICK_SECONDS = 0.05
 
 
-class Link(KubeClient):
+class NetworkLink(KubeClient):
     """A replica's connection to the API server.
 
     Attributes:
@@ -40,46 +40,48 @@ class Link(KubeClient):
         delays: Extra response delay in seconds by verb. `search` is a list across all namespaces.
     """
 
-    def __init__(self, world: World) -> None:
-        self._world = world
+    def __init__(self, simulation: ShardingSimulation) -> None:
+        self._simulation = simulation
         self.cut = False
         self.latency = 0.01
         self.loss = 0.0
         self.delays: dict[str, float] = {}
         for verb in ("get", "create", "replace", "delete"):
-            setattr(self, verb, partial(self._carry, verb, getattr(world.kube, verb)))
+            setattr(self, verb, partial(self._simulate_request, verb, getattr(simulation.kube, verb)))
 
     async def list(
         self, path: ResourceType, namespace: str | None = None, *, field_selector: str | None = None, **_: Any
     ) -> AsyncGenerator[Page, None]:
         async def read() -> Page:
-            stored = (Object(each) for each in self._world.kube.objects.values() if each["kind"] == path.kind)
+            stored = (Object(each) for each in self._simulation.kube.objects.values() if each["kind"] == path.kind)
             named = (each for each in stored if field_selector in (None, f"metadata.name={each.name}"))
             return Page(tuple(each for each in named if namespace in (None, each.namespace)), "")
 
-        yield await self._carry("list" if namespace else "search", read)
+        yield await self._simulate_request("list" if namespace else "search", read)
 
-    async def _carry(self, verb: str, call: Callable[..., Awaitable[T]], *arguments: Any, **options: Any) -> T:
-        chance = self._world.random
+    async def _simulate_request(
+        self, verb: str, call: Callable[..., Awaitable[T]], *arguments: Any, **options: Any
+    ) -> T:
+        rng = self._simulation.random
 
         async def request() -> T:
-            await asyncio.sleep(chance.uniform(0, self.latency))
+            await asyncio.sleep(rng.uniform(0, self.latency))
             return await call(*arguments, **options)
 
         if self.cut:
             await asyncio.Event().wait()
         try:
-            answer = await asyncio.shield(request())
+            response = await asyncio.shield(request())
         except ApiError:
             await asyncio.sleep(self.delays.get(verb, 0))
             raise
-        await asyncio.sleep(chance.uniform(0, self.latency) + self.delays.get(verb, 0))
-        if chance.random() < self.loss:
+        await asyncio.sleep(rng.uniform(0, self.latency) + self.delays.get(verb, 0))
+        if rng.random() < self.loss:
             raise Unavailable(0, "", "the answer was lost")
-        return answer
+        return response
 
 
-class Replica:
+class SimulatedReplica:
     """A simulated controller process.
 
     Attributes:
@@ -89,60 +91,65 @@ class Replica:
         losses: Shards that it still held at each loss notification.
     """
 
-    def __init__(self, world: World, namespace: str, works_in: frozenset[str], speed: float) -> None:
-        self._loop = loop = world.runner.get_loop()
+    def __init__(
+        self, simulation: ShardingSimulation, namespace: str, namespaces: frozenset[str], speed: float
+    ) -> None:
+        self._loop = loop = simulation.runner.get_loop()
         self.namespace = namespace
-        self.link = Link(world)
-        self.skew, booted = (world.random.uniform(-1e5, 1e5) for _ in range(2))
+        self.link = NetworkLink(simulation)
+        self.skew, booted = (simulation.random.uniform(-1e5, 1e5) for _ in range(2))
         self.exits: list[int] = []
         self.aborted: list[int] = []
         self.losses: list[frozenset[int]] = []
-        self.rivals = OverlappingInstallations(self.link, namespace, NAME, works_in)
-        times: dict[str, Any] = {"lease_duration": timedelta(seconds=LEASE), "grace": timedelta(seconds=GRACE)}
-        self.member: Member = Member(
-            *(self.link, ManagerSettings(NAME, namespace, "pod", **times), self.rivals),
-            on_lost=lambda: self.losses.append(frozenset(self.member.shards.held)),
+        self.overlaps = OverlappingInstallations(self.link, namespace, NAME, namespaces)
+        times: dict[str, Any] = {
+            "lease_duration": timedelta(seconds=LEASE_SECONDS),
+            "grace": timedelta(seconds=GRACE_SECONDS),
+        }
+        self.membership: Member = Member(
+            *(self.link, ManagerSettings(NAME, namespace, "pod", **times), self.overlaps),
+            on_lost=lambda: self.losses.append(frozenset(self.membership.shards.held)),
             clock=lambda: booted + speed * loop.time(),
             wall_clock=lambda: self.skew + speed * loop.time(),
             exit_process=self.exits.append,
         )
-        self.running = loop.create_task(self.member.run())
-        self._watched: dict[Place, dict[str, Any]] = {}
+        self.running = loop.create_task(self.membership.run())
+        self._watched: dict[StorageKey, dict[str, Any]] = {}
 
     @property
-    def acting(self) -> frozenset[int]:
+    def active_shards(self) -> frozenset[int]:
         """Shards in which a reconcile is running or could start."""
-        return self.member.shards.open | self.member.shards.busy
+        return self.membership.shards.open | self.membership.shards.busy
 
-    def begin(self, partition: int, work: Callable[[], Awaitable[object]]) -> asyncio.Task[None]:
+    def start_reconcile(self, shard: int, work: Callable[[], Awaitable[object]]) -> asyncio.Task[None]:
         """Start a reconcile if the shard is open."""
 
-        async def one_pass() -> None:
-            if partition in self.member.shards.open:
+        async def reconcile() -> None:
+            if shard in self.membership.shards.open:
                 try:
-                    async with self.member.shards.reconciling(partition):
+                    async with self.membership.shards.reconciling(shard):
                         await work()
                 except NotActive:
-                    self.aborted.append(partition)
+                    self.aborted.append(shard)
 
-        return self._loop.create_task(one_pass())
+        return self._loop.create_task(reconcile())
 
     def terminate(self) -> None:
-        self._loop.call_soon(self.member.leave)
+        self._loop.call_soon(self.membership.leave)
 
     def kill(self) -> None:
         self.running.cancel()
 
-    def watch(self, stored: dict[Place, dict[str, Any]]) -> None:
+    def watch(self, stored: dict[StorageKey, dict[str, Any]]) -> None:
         """Deliver pending Lease changes to the replica."""
-        for place in stored | self._watched:
-            before, after = self._watched.get(place), stored.get(place)
-            if before is not after and place[1] == self.namespace:
-                self.member.on_lease_change(Object(before) if before else None, Object(after) if after else None)
+        for key in stored | self._watched:
+            before, after = self._watched.get(key), stored.get(key)
+            if before is not after and key[1] == self.namespace:
+                self.membership.on_lease_change(Object(before) if before else None, Object(after) if after else None)
         self._watched = dict(stored)
 
 
-class World:
+class ShardingSimulation:
     """An API server and replicas. Each tick asserts that no two replicas act on the same shard.
 
     Attributes:
@@ -154,38 +161,38 @@ class World:
         self.random = random.Random(0)  # noqa: S311  # seeded for reproducibility
         self.kube = MemoryKube()
         self.watching = True
-        self._replicas: list[Replica] = []
+        self._replicas: list[SimulatedReplica] = []
 
     @property
-    def replicas(self) -> list[Replica]:
+    def replicas(self) -> list[SimulatedReplica]:
         """Replicas that are still running."""
         return [each for each in self._replicas if not each.running.done()]
 
-    def start(self, namespace: str = NAMESPACE, *works_in: str, speed: float = 1.0) -> Replica:
-        self._replicas.append(Replica(self, namespace, frozenset(works_in), speed))
+    def start(self, namespace: str = NAMESPACE, *namespaces: str, speed: float = 1.0) -> SimulatedReplica:
+        self._replicas.append(SimulatedReplica(self, namespace, frozenset(namespaces), speed))
         return self._replicas[-1]
 
-    def settled(self, count: int) -> list[Replica]:
+    def start_balanced(self, count: int) -> list[SimulatedReplica]:
         """Start `count` replicas and wait until the shards are balanced."""
         started = [self.start() for _ in range(count)]
-        self.until(self.even, 2)
+        self.until(self.is_balanced, 2)
         return started
 
-    def even(self) -> bool:
+    def is_balanced(self) -> bool:
         """Return True if all shards are open and evenly distributed."""
-        shares = [len(each.member.shards.open) for each in self.replicas]
+        shares = [len(each.membership.shards.open) for each in self.replicas]
         return sum(shares) == SHARD_COUNT and max(shares) - min(shares) <= 1
 
     def until(self, condition: Callable[[], object], within: float) -> float:
         """Advance time until the condition holds and return the elapsed seconds."""
 
         async def watch() -> float:
-            for tick in range(1, round(within / TICK) + 1):
-                await asyncio.sleep(TICK)
-                self._look()
+            for tick in range(1, round(within / TICK_SECONDS) + 1):
+                await asyncio.sleep(TICK_SECONDS)
+                self._tick()
                 if condition():
-                    return tick * TICK
-            raise TimeoutError(f"after {within} s: {[sorted(each.acting) for each in self.replicas]}")
+                    return tick * TICK_SECONDS
+            raise TimeoutError(f"after {within} s: {[sorted(each.active_shards) for each in self.replicas]}")
 
         return self.runner.run(watch())
 
@@ -193,13 +200,13 @@ class World:
         with suppress(TimeoutError):
             self.until(lambda: False, seconds)
 
-    def _look(self) -> None:
+    def _tick(self) -> None:
         for each in self._replicas:
             if each.running.done() and not each.running.cancelled():
                 each.running.result()
         self._replicas = self.replicas
-        acting = [each.acting for each in self._replicas]
-        assert sum(map(len, acting)) == len(frozenset().union(*acting)), "two act on one partition"
+        active = [each.active_shards for each in self._replicas]
+        assert sum(map(len, active)) == len(frozenset().union(*active)), "two act on one partition"
         for each in self._replicas:
             if self.watching and not each.link.cut:
                 each.watch(self.kube.objects)

@@ -23,48 +23,50 @@ A, B = (Key("PostgresCluster", "team", name) for name in "ab")
 SETTINGS = ManagerSettings("freehold-postgres", "freehold", "pod")
 
 
-class Desk:
+class DispatchEnv:
     """The queue, shards and dispatcher of one replica."""
 
     def __init__(self) -> None:
-        self.passes: list[tuple[Key, int | None]] = []
+        self.reconciles: list[tuple[Key, int | None]] = []
         self.forgotten: set[Key] = set()
         self.queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits()))
-        self._partitions = OwnedShards(lambda: None)
+        self._shards = OwnedShards(lambda: None)
         keys = KeyHooks(unwatched=lambda: (A, B), forget=self.forgotten.add)
-        self.dispatch = Dispatcher(SETTINGS, keys, self.queue, self._partitions, {})
+        self.dispatch = Dispatcher(SETTINGS, keys, self.queue, self._shards, {})
 
     def hold(self, epochs: dict[Key, int]) -> None:
         held = {default_shard(key): epoch for key, epoch in epochs.items()}
-        self._partitions.update(held, frozenset(held))
+        self._shards.update(held, frozenset(held))
 
     async def reconcile(self, key: Key, _not_before: float) -> Result:
-        self.passes.append((key, held.epoch if (held := tenure.current_fencing_token()) else None))
+        self.reconciles.append((key, token.epoch if (token := tenure.current_fencing_token()) else None))
         return Result()
 
 
 @pytest.fixture
-async def desk() -> AsyncIterator[Desk]:
-    made = Desk()
+async def env() -> AsyncIterator[DispatchEnv]:
+    dispatch_env = DispatchEnv()
     working = asyncio.create_task(
-        run_workers(made.queue, partial(made.dispatch.reconcile, made.reconcile), SETTINGS.resync)
+        run_workers(
+            dispatch_env.queue, partial(dispatch_env.dispatch.reconcile, dispatch_env.reconcile), SETTINGS.resync
+        )
     )
-    yield made
-    made.queue.close()
+    yield dispatch_env
+    dispatch_env.queue.close()
     await working
 
 
-async def test_acquiring_shard_enqueues_only_its_keys(desk: Desk) -> None:
-    desk.dispatch.enqueue([(B, Priority.CHANGE)])
-    desk.hold({A: 1})
-    await until(lambda: bool(desk.passes))
-    desk.hold({A: 1, B: 2})
-    await until(lambda: len(desk.passes) > 1)
-    assert desk.passes == [(A, 1), (B, 2)]
+async def test_acquiring_shard_enqueues_only_its_keys(env: DispatchEnv) -> None:
+    env.dispatch.enqueue([(B, Priority.CHANGE)])
+    env.hold({A: 1})
+    await until(lambda: bool(env.reconciles))
+    env.hold({A: 1, B: 2})
+    await until(lambda: len(env.reconciles) > 1)
+    assert env.reconciles == [(A, 1), (B, 2)]
 
 
-async def test_queued_key_is_forgotten_when_its_shard_is_lost(desk: Desk) -> None:
-    desk.hold({A: 1})
-    desk.hold({B: 2})
-    await until(lambda: bool(desk.passes))
-    assert (desk.passes, desk.forgotten) == ([(B, 2)], {A})
+async def test_queued_key_is_forgotten_when_its_shard_is_lost(env: DispatchEnv) -> None:
+    env.hold({A: 1})
+    env.hold({B: 2})
+    await until(lambda: bool(env.reconciles))
+    assert (env.reconciles, env.forgotten) == ([(B, 2)], {A})

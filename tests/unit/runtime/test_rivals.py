@@ -13,7 +13,7 @@ from tests.harness.memory import MemoryKube
 NAME = "freehold-account"
 
 
-def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> MemoryKube:
+def cluster_with_lease(namespace: str = "other", watches: str | None = "", **spec: Any) -> MemoryKube:
     """Return a cluster with the Lease of one other installation."""
     kube = MemoryKube()
     annotations = {} if watches is None else {WATCH_NAMESPACES_ANNOTATION: watches}
@@ -23,40 +23,40 @@ def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> M
 
 
 @pytest.mark.parametrize(
-    ("kube", "ours", "where"),
+    ("kube", "namespaces", "expected"),
     [
-        (leased(watches="a,b"), {"b", "c"}, "works in namespace b:"),
-        (leased(watches="a,b"), {"b", "a"}, "works in namespaces a, b:"),
-        (leased(watches="a"), set(), "works in the same namespaces:"),
-        (leased(watches=""), {"a"}, "works in the same namespaces:"),
-        (leased(watches=None), {"a"}, "works in the same namespaces:"),
-        (leased(watches=""), set(), "works in the same namespaces:"),
+        (cluster_with_lease(watches="a,b"), {"b", "c"}, "works in namespace b:"),
+        (cluster_with_lease(watches="a,b"), {"b", "a"}, "works in namespaces a, b:"),
+        (cluster_with_lease(watches="a"), set(), "works in the same namespaces:"),
+        (cluster_with_lease(watches=""), {"a"}, "works in the same namespaces:"),
+        (cluster_with_lease(watches=None), {"a"}, "works in the same namespaces:"),
+        (cluster_with_lease(watches=""), set(), "works in the same namespaces:"),
     ],
 )
-async def test_overlapping_installation_is_reported(kube: MemoryKube, ours: set[str], where: str) -> None:
-    why = await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap()
-    assert why is not None
-    assert f"the release in namespace other {where}" in why
+async def test_overlapping_installation_is_reported(kube: MemoryKube, namespaces: set[str], expected: str) -> None:
+    message = await OverlappingInstallations(kube, "freehold", NAME, namespaces).find_overlap()
+    assert message is not None
+    assert f"the release in namespace other {expected}" in message
 
 
 @pytest.mark.parametrize(
-    ("kube", "ours"),
+    ("kube", "namespaces"),
     [
         (MemoryKube(), set()),
-        (leased(watches="a,b"), {"c"}),
-        (leased(watches="", holderIdentity=""), set()),
-        (leased("freehold"), set()),
+        (cluster_with_lease(watches="a,b"), {"c"}),
+        (cluster_with_lease(watches="", holderIdentity=""), set()),
+        (cluster_with_lease("freehold"), set()),
     ],
     ids=["nobody", "elsewhere", "given up", "our own"],
 )
-async def test_disjoint_or_inactive_installation_is_ignored(kube: MemoryKube, ours: set[str]) -> None:
-    assert await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap() is None
+async def test_disjoint_or_inactive_installation_is_ignored(kube: MemoryKube, namespaces: set[str]) -> None:
+    assert await OverlappingInstallations(kube, "freehold", NAME, namespaces).find_overlap() is None
 
 
 async def test_installation_with_expired_lease_is_ignored() -> None:
-    kube = leased(leaseDurationSeconds=0)
-    rivals = OverlappingInstallations(kube, "freehold", NAME, set())
-    assert await rivals.find_overlap()  # first observation of the Lease
-    assert await rivals.find_overlap() is None
+    kube = cluster_with_lease(leaseDurationSeconds=0)
+    overlaps = OverlappingInstallations(kube, "freehold", NAME, set())
+    assert await overlaps.find_overlap()  # first observation of the Lease
+    assert await overlaps.find_overlap() is None
     kube.put(LEASES, NAME, "other", spec={"holderIdentity": "them", "leaseDurationSeconds": 0})
-    assert await rivals.find_overlap()
+    assert await overlaps.find_overlap()

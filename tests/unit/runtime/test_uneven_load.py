@@ -19,14 +19,14 @@ from freehold.kube.objects import LEASES
 from freehold.snowflake.budget import RateLimits
 from freehold_controllers.sharing import RateLimitSharing
 from tests.harness.memory import MemoryKube
-from tests.harness.virtual_time import Loop
-from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN, MANY
+from tests.harness.virtual_time import VirtualTimeLoop
+from tests.unit.snowflake.test_budget import ACCOUNT_KEY, HIGH_LIMIT, VERIFIED_SETTINGS
 
 LEASE = timedelta(seconds=15)
-SETTLING, MEASURED = 60, 30
+WARMUP_SECONDS, MEASURED_SECONDS = 60, 30
 STATEMENT_SECONDS = 0.2
 WORKERS = 32
-IN_A_ROW = 4
+STATEMENTS_PER_RECONCILE = 4
 """Statements per reconcile of a quiet replica."""
 
 
@@ -34,13 +34,13 @@ IN_A_ROW = 4
 class Load:
     """Numbers of busy replicas, which always have work, and quiet ones, which reconcile every `period` seconds."""
 
-    budget: RateLimit
+    rate_limit: RateLimit
     busy: int
     quiet: int
     period: float
 
 
-class Site:
+class LoadSimulation:
     """Replicas running under a load.
 
     Attributes:
@@ -51,67 +51,69 @@ class Site:
     def __init__(self, load: Load, seed: int) -> None:
         self._load, self._random = load, Random(seed)  # noqa: S311  # seeded for reproducibility
         self._kube, self._now = MemoryKube(), asyncio.get_running_loop().time
-        self._members: list[RateLimitSharing] = []
+        self._replicas: list[RateLimitSharing] = []
         self.sent: list[float] = []
         self.waits: list[float] = []
 
     async def run(self) -> None:
         """Run all replicas until canceled."""
-        works = [self._flood] * self._load.busy + [self._trickle] * self._load.quiet
-        await asyncio.gather(*(self._member(f"m{number}", work) for number, work in enumerate(works)))
+        workloads = [self._busy_work] * self._load.busy + [self._quiet_work] * self._load.quiet
+        await asyncio.gather(*(self._run_replica(f"m{number}", work) for number, work in enumerate(workloads)))
 
-    async def _member(self, name: str, work: Callable[[RateLimitSharing], Awaitable[None]]) -> None:
+    async def _run_replica(self, name: str, work: Callable[[RateLimitSharing], Awaitable[None]]) -> None:
         await asyncio.sleep(self._random.uniform(0, self._load.period))
-        sharing, stirred = RateLimitSharing(clock=self._now), asyncio.Event()
-        sharing.rate_limiter.set_limits(ACCOUNT, RateLimits(MANY, self._load.budget))
+        sharing, renew_now = RateLimitSharing(clock=self._now), asyncio.Event()
+        sharing.rate_limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, self._load.rate_limit))
         lease = Lease(self._kube, "freehold", name, name, LEASE, annotations=sharing.lease_annotations, clock=self._now)
-        self._members.append(sharing)
-        await asyncio.gather(self._renewing(lease, stirred), sharing.run_early_renewals(stirred.set), work(sharing))
+        self._replicas.append(sharing)
+        await asyncio.gather(
+            self._renew_loop(lease, renew_now), sharing.run_early_renewals(renew_now.set), work(sharing)
+        )
 
-    async def _renewing(self, lease: Lease, stirred: asyncio.Event) -> None:
+    async def _renew_loop(self, lease: Lease, renew_now: asyncio.Event) -> None:
         while True:
-            stirred.clear()
+            renew_now.clear()
             await lease.renew()
             await asyncio.sleep(0.03)
             for stored in await self._kube.list_all(LEASES, "freehold"):
-                for each in self._members:
+                for each in self._replicas:
                     each.on_lease_change(None, stored)
             with suppress(TimeoutError):
-                await asyncio.wait_for(stirred.wait(), self._about(LEASE.total_seconds() / 5))
+                await asyncio.wait_for(renew_now.wait(), self._jitter(LEASE.total_seconds() / 5))
 
-    async def _flood(self, sharing: RateLimitSharing) -> None:
+    async def _busy_work(self, sharing: RateLimitSharing) -> None:
         async def worker() -> None:
             while True:
                 await self._send(sharing)
 
         await asyncio.gather(*(worker() for _ in range(WORKERS)))
 
-    async def _trickle(self, sharing: RateLimitSharing) -> None:
+    async def _quiet_work(self, sharing: RateLimitSharing) -> None:
         while True:
-            next_pass = self._now() + self._about(self._load.period)
-            self.waits += [await self._send(sharing) for _ in range(IN_A_ROW)]
-            await asyncio.sleep(next_pass - self._now())
+            next_reconcile = self._now() + self._jitter(self._load.period)
+            self.waits += [await self._send(sharing) for _ in range(STATEMENTS_PER_RECONCILE)]
+            await asyncio.sleep(next_reconcile - self._now())
 
     async def _send(self, sharing: RateLimitSharing) -> float:
-        asked = self._now()
-        await sharing.rate_limiter.take(LOGIN)
+        requested_at = self._now()
+        await sharing.rate_limiter.take(VERIFIED_SETTINGS)
         self.sent.append(sent := self._now())
-        await asyncio.sleep(self._about(STATEMENT_SECONDS))
-        return sent - asked
+        await asyncio.sleep(self._jitter(STATEMENT_SECONDS))
+        return sent - requested_at
 
-    def _about(self, seconds: float) -> float:
+    def _jitter(self, seconds: float) -> float:
         return seconds * self._random.uniform(0.9, 1.1)
 
 
-async def settled(load: Load, seed: int) -> Site:
+async def measure(load: Load, seed: int) -> LoadSimulation:
     """Run the simulation and return the measurements taken after the shares have settled."""
-    site = Site(load, seed)
-    running = asyncio.create_task(site.run())
-    await asyncio.wait([running], timeout=SETTLING)
-    site.sent, site.waits = [], []
-    await asyncio.wait([running], timeout=MEASURED)
+    simulation = LoadSimulation(load, seed)
+    running = asyncio.create_task(simulation.run())
+    await asyncio.wait([running], timeout=WARMUP_SECONDS)
+    simulation.sent, simulation.waits = [], []
+    await asyncio.wait([running], timeout=MEASURED_SECONDS)
     assert running.cancel(), running.result()
-    return site
+    return simulation
 
 
 @pytest.mark.parametrize("seed", range(2))
@@ -125,13 +127,13 @@ async def settled(load: Load, seed: int) -> Site:
     ids=["three busy", "one seldom", "five quiet"],
 )
 def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait(load: Load, seed: int) -> None:
-    with asyncio.Runner(loop_factory=Loop) as runner:
-        site = runner.run(settled(load, seed))
-    rate, burst = load.budget.rate, load.budget.burst
-    assert len(site.sent) >= 0.95 * rate * MEASURED
-    assert mean(site.waits) < STATEMENT_SECONDS / 2
+    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+        simulation = runner.run(measure(load, seed))
+    rate, burst = load.rate_limit.rate, load.rate_limit.burst
+    assert len(simulation.sent) >= 0.95 * rate * MEASURED_SECONDS
+    assert mean(simulation.waits) < STATEMENT_SECONDS / 2
     # No time window may contain more statements than its tokens plus the burst.
     least = math.inf
-    for count, time in enumerate(site.sent):
+    for count, time in enumerate(simulation.sent):
         least = min(least, count - rate * time)
         assert count + 1 - rate * time - least <= burst

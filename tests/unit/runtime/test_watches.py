@@ -19,12 +19,12 @@ def thing(status: dict[str, Any] | None = None, **metadata: Any) -> Object:
 
 
 BEING_DELETED: dict[str, Any] = {"deletionTimestamp": "2030-01-01T00:00:00Z", "generation": 2}
-SEEN = {"observedGeneration": 1}
-ASKED = {"freehold.dev/reconcile-now": "1"}
+OBSERVED = {"observedGeneration": 1}
+RECONCILE_NOW = {"freehold.dev/reconcile-now": "1"}
 
 
-def known(**spec: Any) -> Object:
-    return Object({**thing(SEEN).raw, "spec": spec})
+def reconciled(**spec: Any) -> Object:
+    return Object({**thing(OBSERVED).raw, "spec": spec})
 
 
 @pytest.mark.parametrize(
@@ -33,30 +33,43 @@ def known(**spec: Any) -> Object:
         pytest.param(None, thing(), Priority.CREATION, id="new"),
         pytest.param(
             None,
-            thing({**SEEN, "conditions": [{"type": "Ready", "status": "False"}]}),
+            thing({**OBSERVED, "conditions": [{"type": "Ready", "status": "False"}]}),
             Priority.RETRY,
             id="not ready when we start",
         ),
         pytest.param(
             None,
-            thing({**SEEN, "conditions": [{"type": "Ready", "status": "True"}, {"type": "Synced", "status": "False"}]}),
+            thing(
+                {**OBSERVED, "conditions": [{"type": "Ready", "status": "True"}, {"type": "Synced", "status": "False"}]}
+            ),
             Priority.RETRY,
             id="ready, but waiting when we start",
         ),
-        pytest.param(None, thing(SEEN, annotations=ASKED), Priority.RETRY, id="asked for while we were away"),
         pytest.param(
-            None, thing({**SEEN, "lastHandledReconcileNow": "1"}, annotations=ASKED), Priority.RESYNC, id="answered"
+            None, thing(OBSERVED, annotations=RECONCILE_NOW), Priority.RETRY, id="asked for while we were away"
         ),
-        pytest.param(None, Object({**thing(SEEN).raw, "kind": "ProviderConfig"}), Priority.RETRY, id="needed by all"),
-        pytest.param(None, Object({**thing(SEEN).raw, "kind": "FieldExport"}), Priority.RETRY, id="exports a value"),
-        pytest.param(None, known(password={"name": "s", "key": "k"}), Priority.RETRY, id="names a Secret"),
-        pytest.param(None, known(a=[{"b": {"name": "s", "key": "k"}}]), Priority.RETRY, id="names one deep inside"),
-        pytest.param(None, known(databaseRef={"name": "d"}), Priority.RESYNC, id="names a resource"),
-        pytest.param(None, thing(SEEN), Priority.RESYNC, id="known already when we start"),
-        pytest.param(None, thing(SEEN, generation=2), Priority.CHANGE, id="changed while we were away"),
-        pytest.param(None, thing(SEEN, **BEING_DELETED), Priority.DELETION, id="deleted while we were away"),
+        pytest.param(
+            None,
+            thing({**OBSERVED, "lastHandledReconcileNow": "1"}, annotations=RECONCILE_NOW),
+            Priority.RESYNC,
+            id="answered",
+        ),
+        pytest.param(
+            None, Object({**thing(OBSERVED).raw, "kind": "ProviderConfig"}), Priority.RETRY, id="needed by all"
+        ),
+        pytest.param(
+            None, Object({**thing(OBSERVED).raw, "kind": "FieldExport"}), Priority.RETRY, id="exports a value"
+        ),
+        pytest.param(None, reconciled(password={"name": "s", "key": "k"}), Priority.RETRY, id="names a Secret"),
+        pytest.param(
+            None, reconciled(a=[{"b": {"name": "s", "key": "k"}}]), Priority.RETRY, id="names one deep inside"
+        ),
+        pytest.param(None, reconciled(databaseRef={"name": "d"}), Priority.RESYNC, id="names a resource"),
+        pytest.param(None, thing(OBSERVED), Priority.RESYNC, id="known already when we start"),
+        pytest.param(None, thing(OBSERVED, generation=2), Priority.CHANGE, id="changed while we were away"),
+        pytest.param(None, thing(OBSERVED, **BEING_DELETED), Priority.DELETION, id="deleted while we were away"),
         pytest.param(thing(), thing(generation=2), Priority.CHANGE, id="spec"),
-        pytest.param(thing(), thing(SEEN), None, id="status"),
+        pytest.param(thing(), thing(OBSERVED), None, id="status"),
         pytest.param(thing(), thing(finalizers=["freehold.dev/claim"]), None, id="finalizer"),
         pytest.param(thing(), thing(labels={"team": "x"}), None, id="label"),
         pytest.param(thing(), thing(annotations={"other.dev/x": "y"}), None, id="somebody else's annotation"),
@@ -68,8 +81,10 @@ def known(**spec: Any) -> Object:
             Priority.DELETION,
             id="annotation while being deleted",
         ),
-        pytest.param(thing(SEEN), thing(SEEN, uid="2"), Priority.RESYNC, id="recreated and its status restored"),
-        pytest.param(thing(SEEN), thing(uid="2"), Priority.CREATION, id="recreated"),
+        pytest.param(
+            thing(OBSERVED), thing(OBSERVED, uid="2"), Priority.RESYNC, id="recreated and its status restored"
+        ),
+        pytest.param(thing(OBSERVED), thing(uid="2"), Priority.CREATION, id="recreated"),
     ],
 )
 def test_priority_of_change(before: Object | None, after: Object, expected: Priority | None) -> None:

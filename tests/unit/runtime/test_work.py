@@ -21,7 +21,7 @@ KEY = Key("Thing", "n", "a")
 
 
 @dataclass(frozen=True)
-class Back:
+class Requeue:
     """Arguments with which a key was returned to the queue."""
 
     again: float | None = None
@@ -29,33 +29,33 @@ class Back:
     earlier: int = 0
 
 
-class Given(WorkQueue):
+class RecordingQueue(WorkQueue):
     """A queue that records how the first key is returned and then closes."""
 
     def __init__(self) -> None:
         super().__init__(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits(reserved=1, pool=0)))
-        self.back: Back | None = None
+        self.last_requeue: Requeue | None = None
 
     def done(self, _key: Key, *, requeue_after: float | None = None) -> None:
-        self.back = Back(requeue_after)
+        self.last_requeue = Requeue(requeue_after)
         self.close()
 
     def failed(self, _key: Key, *, prior_failures: int = 0) -> None:
-        self.back = Back(failed=True, earlier=prior_failures)
+        self.last_requeue = Requeue(failed=True, earlier=prior_failures)
         self.close()
 
 
-async def outcome(result: ReconcileOutcome | BaseException) -> Back | None:
+async def outcome(result: ReconcileOutcome | BaseException) -> Requeue | None:
     async def reconcile(key: Key, _not_before: float) -> ReconcileOutcome:
         assert key == KEY
         if isinstance(result, BaseException):
             raise result
         return result
 
-    queue = Given()
+    queue = RecordingQueue()
     queue.add(KEY)
     await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
-    return queue.back
+    return queue.last_requeue
 
 
 @pytest.mark.parametrize(
@@ -69,10 +69,10 @@ async def outcome(result: ReconcileOutcome | BaseException) -> Back | None:
 )
 async def test_success_is_requeued_with_jitter(result: Result, least: float, most: float) -> None:
     for _ in range(20):
-        back = await outcome(result)
-        assert back is not None
-        assert back.again is not None
-        assert least <= back.again <= most
+        requeue = await outcome(result)
+        assert requeue is not None
+        assert requeue.again is not None
+        assert least <= requeue.again <= most
 
 
 async def test_delayed_first_retry_waits_32_seconds() -> None:
@@ -83,7 +83,7 @@ async def test_delayed_first_retry_waits_32_seconds() -> None:
 
 
 async def test_deleted_resource_is_not_requeued() -> None:
-    assert await outcome(Forget()) == Back()
+    assert await outcome(Forget()) == Requeue()
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ async def test_deleted_resource_is_not_requeued() -> None:
 async def test_failures_back_off_and_only_bugs_log_traceback(
     error: Exception, *, trace: bool, caplog: pytest.LogCaptureFixture
 ) -> None:
-    assert await outcome(error) == Back(failed=True)
+    assert await outcome(error) == Requeue(failed=True)
     assert ("Traceback" in caplog.text) is trace
 
 
@@ -109,10 +109,10 @@ async def test_hanging_reconcile_times_out(monkeypatch: pytest.MonkeyPatch) -> N
         await asyncio.Event().wait()
         return Result()
 
-    queue = Given()
+    queue = RecordingQueue()
     queue.add(KEY)
     await asyncio.wait_for(run_workers(queue, hang, timedelta(seconds=300)), 10)
-    assert queue.back == Back(failed=True)
+    assert queue.last_requeue == Requeue(failed=True)
 
 
 @pytest.mark.parametrize("priority", [Priority.CHANGE, Priority.RESYNC])
@@ -123,7 +123,7 @@ async def test_reconcile_runs_in_priority_context_of_its_key(priority: Priority)
         ranks.append(urgency.current_priority().rank)
         return Result()
 
-    queue = Given()
+    queue = RecordingQueue()
     queue.add(KEY, priority)
     await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
     assert ranks == [priority]

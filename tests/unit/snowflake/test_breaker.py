@@ -43,17 +43,17 @@ def outage() -> SnowflakeError:
 
 
 @dataclass
-class World:
+class BreakerHarness:
     """A circuit breaker, its clock and a count of its transitions. Delays have no jitter by default."""
 
     clock: Clock
     breaker: CircuitBreaker
-    moves: int = 0
+    transitions: int = 0
 
     def state(self) -> BreakerState:
         return self.breaker.state
 
-    def end(self, error: BaseException | None = None) -> None:
+    def run_statement(self, error: BaseException | None = None) -> None:
         """Run one statement through the breaker. It raises `error` if given."""
         with suppress(type(error or AssertionError())), self.breaker.attempt():
             if error:
@@ -61,10 +61,10 @@ class World:
 
     def fail(self, times: int = FAILURE_THRESHOLD) -> None:
         for _ in range(times):
-            self.end(outage())
+            self.run_statement(outage())
 
     @contextmanager
-    def under_way(self, error: SnowflakeError | None) -> Iterator[None]:
+    def in_flight(self, error: SnowflakeError | None) -> Iterator[None]:
         """Keep a statement in flight during the block. It then raises `error` if given."""
         with suppress(SnowflakeError), self.breaker.attempt():
             yield
@@ -72,21 +72,21 @@ class World:
                 raise error
 
 
-def made(random: Callable[[], float] = lambda: 0.5) -> World:
-    def moved() -> None:
-        new.moves += 1
+def build_harness(random: Callable[[], float] = lambda: 0.5) -> BreakerHarness:
+    def on_transition() -> None:
+        new.transitions += 1
 
     clock = Clock()
-    new = World(clock, CircuitBreaker(moved, clock, random))
+    new = BreakerHarness(clock, CircuitBreaker(on_transition, clock, random))
     return new
 
 
 @pytest.fixture
-def world() -> World:
-    return made()
+def harness() -> BreakerHarness:
+    return build_harness()
 
 
-ENDS: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
+OUTCOMES: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
     "a host that can't be reached": (outage, True),
     "a certificate that isn't trusted": (lambda: TlsFailed("t", error_class=ErrorClass.TRANSIENT), True),
     "no answer": (lambda: OutcomeUnknown("gone", error_class=ErrorClass.TRANSIENT), True),
@@ -111,14 +111,14 @@ ENDS: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
 }
 
 
-@pytest.mark.parametrize(("end", "opens"), ENDS.values(), ids=ENDS)
+@pytest.mark.parametrize(("outcome", "opens"), OUTCOMES.values(), ids=OUTCOMES)
 def test_only_connection_and_service_errors_open_breaker(
-    world: World, end: Callable[[], BaseException | None], *, opens: bool
+    harness: BreakerHarness, outcome: Callable[[], BaseException | None], *, opens: bool
 ) -> None:
     for _ in range(FAILURE_THRESHOLD):
-        assert world.state() is BreakerState.CLOSED
-        world.end(end())
-    assert world.state() is (BreakerState.OPEN if opens else BreakerState.CLOSED)
+        assert harness.state() is BreakerState.CLOSED
+        harness.run_statement(outcome())
+    assert harness.state() is (BreakerState.OPEN if opens else BreakerState.CLOSED)
 
 
 @pytest.mark.parametrize(
@@ -126,103 +126,105 @@ def test_only_connection_and_service_errors_open_breaker(
     [(None, False), (SnowflakeError("s", number=1003), False), (asyncio.CancelledError(), True)],
     ids=["success", "an answer", "cancelled"],
 )
-def test_any_response_resets_consecutive_failures(world: World, between: BaseException | None, *, opens: bool) -> None:
-    world.fail(FAILURE_THRESHOLD - 1)
-    world.end(between)
-    world.fail(1)
-    assert (world.state() is BreakerState.OPEN) is opens
+def test_any_response_resets_consecutive_failures(
+    harness: BreakerHarness, between: BaseException | None, *, opens: bool
+) -> None:
+    harness.fail(FAILURE_THRESHOLD - 1)
+    harness.run_statement(between)
+    harness.fail(1)
+    assert (harness.state() is BreakerState.OPEN) is opens
 
 
-def test_login_error_shared_by_waiters_counts_as_one_failure(world: World) -> None:
+def test_login_error_shared_by_waiters_counts_as_one_failure(harness: BreakerHarness) -> None:
     shared = outage()
     for _ in range(10 * FAILURE_THRESHOLD):
-        world.end(shared)
-    assert world.state() is BreakerState.CLOSED
+        harness.run_statement(shared)
+    assert harness.state() is BreakerState.CLOSED
 
 
-def test_open_breaker_rejects_statements_with_cause_and_retry_time(world: World) -> None:
-    world.fail()
-    world.clock.now += 20
-    with pytest.raises(CircuitOpen, match=r"attempts failed: no log-in to h:443\. Freehold tries again by") as told:
-        world.end()
-    assert told.value.retry_in == INITIAL_OPEN_SECONDS - 20
-    assert world.moves == 1
+def test_open_breaker_rejects_statements_with_cause_and_retry_time(harness: BreakerHarness) -> None:
+    harness.fail()
+    harness.clock.now += 20
+    with pytest.raises(CircuitOpen, match=r"attempts failed: no log-in to h:443\. Freehold tries again by") as caught:
+        harness.run_statement()
+    assert caught.value.retry_in == INITIAL_OPEN_SECONDS - 20
+    assert harness.transitions == 1
 
 
-def test_delay_doubles_after_each_failed_probe_up_to_maximum(world: World) -> None:
-    world.fail()
-    for pause in (60, 120, 240, 480, 900, 900):
-        world.clock.now += pause - 1
-        assert world.state() is BreakerState.OPEN
-        world.clock.now += 1
-        assert world.state() is BreakerState.HALF_OPEN
-        world.fail(1)
-    assert world.moves == 1
+def test_delay_doubles_after_each_failed_probe_up_to_maximum(harness: BreakerHarness) -> None:
+    harness.fail()
+    for delay in (60, 120, 240, 480, 900, 900):
+        harness.clock.now += delay - 1
+        assert harness.state() is BreakerState.OPEN
+        harness.clock.now += 1
+        assert harness.state() is BreakerState.HALF_OPEN
+        harness.fail(1)
+    assert harness.transitions == 1
 
 
-@pytest.mark.parametrize(("random", "part"), [(0.0, 1 - JITTER), (0.5, 1.0), (1.0, 1 + JITTER)])
-def test_delay_is_jittered_and_capped(random: float, part: float) -> None:
-    world = made(lambda: random)
-    world.fail()
-    for pause in (60, 120, 240, 480, 900):
-        with pytest.raises(CircuitOpen) as told:
-            world.breaker.check()
-        assert told.value.retry_in == pytest.approx(min(MAX_OPEN_SECONDS, pause * part))
-        world.clock.now += told.value.retry_in
-        world.fail(1)
+@pytest.mark.parametrize(("random", "factor"), [(0.0, 1 - JITTER), (0.5, 1.0), (1.0, 1 + JITTER)])
+def test_delay_is_jittered_and_capped(random: float, factor: float) -> None:
+    harness = build_harness(lambda: random)
+    harness.fail()
+    for delay in (60, 120, 240, 480, 900):
+        with pytest.raises(CircuitOpen) as caught:
+            harness.breaker.check()
+        assert caught.value.retry_in == pytest.approx(min(MAX_OPEN_SECONDS, delay * factor))
+        harness.clock.now += caught.value.retry_in
+        harness.fail(1)
 
 
-def test_single_probe_is_admitted_and_success_closes_breaker(world: World) -> None:
-    world.fail()
-    world.clock.now += INITIAL_OPEN_SECONDS
-    with world.under_way(None), pytest.raises(CircuitOpen):
-        world.end()
-    assert world.state() is BreakerState.CLOSED
-    assert world.moves == 2
-    world.fail(FAILURE_THRESHOLD - 1)
-    assert world.state() is BreakerState.CLOSED
-    world.fail(1)
-    world.clock.now += INITIAL_OPEN_SECONDS
-    assert world.state() is BreakerState.HALF_OPEN
+def test_single_probe_is_admitted_and_success_closes_breaker(harness: BreakerHarness) -> None:
+    harness.fail()
+    harness.clock.now += INITIAL_OPEN_SECONDS
+    with harness.in_flight(None), pytest.raises(CircuitOpen):
+        harness.run_statement()
+    assert harness.state() is BreakerState.CLOSED
+    assert harness.transitions == 2
+    harness.fail(FAILURE_THRESHOLD - 1)
+    assert harness.state() is BreakerState.CLOSED
+    harness.fail(1)
+    harness.clock.now += INITIAL_OPEN_SECONDS
+    assert harness.state() is BreakerState.HALF_OPEN
 
 
 @pytest.mark.parametrize(
-    "end",
+    "outcome",
     [asyncio.CancelledError(), ZeroDivisionError(), CredentialsRefused("c", number=390100), LoginNotAttempted("n")],
 )
-def test_inconclusive_probe_allows_next_probe(world: World, end: BaseException) -> None:
-    world.fail()
-    world.clock.now += INITIAL_OPEN_SECONDS
-    world.end(end)
-    assert world.state() is BreakerState.HALF_OPEN
-    world.end()
-    assert world.state() is BreakerState.CLOSED
+def test_inconclusive_probe_allows_next_probe(harness: BreakerHarness, outcome: BaseException) -> None:
+    harness.fail()
+    harness.clock.now += INITIAL_OPEN_SECONDS
+    harness.run_statement(outcome)
+    assert harness.state() is BreakerState.HALF_OPEN
+    harness.run_statement()
+    assert harness.state() is BreakerState.CLOSED
 
 
 @pytest.mark.parametrize("late", [None, outage()], ids=["success", "failure"])
 def test_statement_started_before_opening_does_not_affect_open_breaker(
-    world: World, late: SnowflakeError | None
+    harness: BreakerHarness, late: SnowflakeError | None
 ) -> None:
-    with world.under_way(late):
-        world.fail()
-    with pytest.raises(CircuitOpen) as told:
-        world.breaker.check()
-    assert told.value.retry_in == INITIAL_OPEN_SECONDS
+    with harness.in_flight(late):
+        harness.fail()
+    with pytest.raises(CircuitOpen) as caught:
+        harness.breaker.check()
+    assert caught.value.retry_in == INITIAL_OPEN_SECONDS
 
 
-def test_checking_breaker_does_not_use_up_probe(world: World) -> None:
-    world.fail()
-    world.clock.now += INITIAL_OPEN_SECONDS
-    world.breaker.check()
-    world.breaker.check()
-    world.end()
-    assert world.state() is BreakerState.CLOSED
+def test_checking_breaker_does_not_use_up_probe(harness: BreakerHarness) -> None:
+    harness.fail()
+    harness.clock.now += INITIAL_OPEN_SECONDS
+    harness.breaker.check()
+    harness.breaker.check()
+    harness.run_statement()
+    assert harness.state() is BreakerState.CLOSED
 
 
 def test_breaker_is_shared_by_roles_and_reset_by_new_credential() -> None:
-    told: list[str] = []
+    caught: list[str] = []
     breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
-    breakers.add_listener(told.append)
+    breakers.add_listener(caught.append)
     old = breakers.get(SETTINGS)
     for _ in range(FAILURE_THRESHOLD):
         with suppress(Unreachable), old.attempt():
@@ -233,33 +235,33 @@ def test_breaker_is_shared_by_roles_and_reset_by_new_credential() -> None:
     assert breakers.states == {"team/default": BreakerState.OPEN, "team/second": BreakerState.CLOSED}
     assert breakers.get(replace(SETTINGS, credential=Password("Secret", "two"))).state is BreakerState.CLOSED
     assert breakers.open_reason("team/default") is None
-    assert told == ["team/default"] * 2
+    assert caught == ["team/default"] * 2
     breakers.forget("team/second")
     assert breakers.states == {"team/default": BreakerState.CLOSED}
 
 
 def test_stale_settings_do_not_reopen_breaker_or_notify_listeners() -> None:
-    told: list[str] = []
+    caught: list[str] = []
     breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
-    breakers.add_listener(told.append)
+    breakers.add_listener(caught.append)
     before = replace(SETTINGS, as_of=1.0)
-    cured = replace(before, credential=Password("Secret", "two"), as_of=2.0)
-    present = breakers.get(cured)
+    fixed = replace(before, credential=Password("Secret", "two"), as_of=2.0)
+    current = breakers.get(fixed)
     for _ in range(FAILURE_THRESHOLD):
         with suppress(Unreachable), breakers.get(before).attempt():
             raise outage()
-    assert breakers.get(replace(cured, role="OTHER", as_of=3.0)) is present
+    assert breakers.get(replace(fixed, role="OTHER", as_of=3.0)) is current
     assert breakers.states == {"team/default": BreakerState.CLOSED}
-    assert told == []
+    assert caught == []
     # Settings read between two reads of the current ones are also stale. A later revert counts as a change.
     breakers.get(replace(before, as_of=2.5))
-    assert breakers.get(cured) is present
-    assert breakers.get(replace(before, as_of=4.0)) is not present
-    assert breakers.get(cured) is not present
+    assert breakers.get(fixed) is current
+    assert breakers.get(replace(before, as_of=4.0)) is not current
+    assert breakers.get(fixed) is not current
 
 
 @dataclass(frozen=True)
-class Statement:
+class InFlightStatement:
     """A statement in flight.
 
     Attributes:
@@ -267,12 +269,12 @@ class Statement:
         initial_state: The breaker's state when the statement started.
     """
 
-    passing: AbstractContextManager[None]
-    begun: BreakerState
+    context: AbstractContextManager[None]
+    initial_state: BreakerState
 
     def end(self, error: BaseException | None) -> None:
         with suppress(SnowflakeError, asyncio.CancelledError):
-            self.passing.__exit__(type(error) if error else None, error, None)
+            self.context.__exit__(type(error) if error else None, error, None)
 
 
 class Interleaved(RuleBasedStateMachine):
@@ -282,43 +284,47 @@ class Interleaved(RuleBasedStateMachine):
 
     def __init__(self) -> None:
         super().__init__()
-        self.world = made()
+        self.harness = build_harness()
         self.probes = 0
 
     @rule(target=statements)
     def begin(self) -> Any:
-        state, passing = self.world.state(), self.world.breaker.attempt()
+        state, context = self.harness.state(), self.harness.breaker.attempt()
         if state is BreakerState.OPEN or self.probes:
             with pytest.raises(CircuitOpen):
-                passing.__enter__()
+                context.__enter__()
             return multiple()
-        passing.__enter__()
+        context.__enter__()
         self.probes += state is BreakerState.HALF_OPEN
-        return Statement(passing, state)
+        return InFlightStatement(context, state)
 
     @rule(statement=consumes(statements), end=st.sampled_from(["answer", "outage", "given up"]))
-    def finish(self, statement: Statement, end: str) -> None:
-        before = self.world.state()
-        statement.end({"answer": None, "outage": outage(), "given up": asyncio.CancelledError()}[end])
-        if statement.begun is BreakerState.HALF_OPEN:
+    def finish(self, statement: InFlightStatement, outcome: str) -> None:
+        before = self.harness.state()
+        statement.end({"answer": None, "outage": outage(), "given up": asyncio.CancelledError()}[outcome])
+        if statement.initial_state is BreakerState.HALF_OPEN:
             self.probes -= 1
-            decided = {"answer": BreakerState.CLOSED, "outage": BreakerState.OPEN, "given up": BreakerState.HALF_OPEN}
-            assert self.world.state() is decided[end]
+            next_state = {
+                "answer": BreakerState.CLOSED,
+                "outage": BreakerState.OPEN,
+                "given up": BreakerState.HALF_OPEN,
+            }
+            assert self.harness.state() is next_state[outcome]
         elif before is not BreakerState.CLOSED:
-            assert self.world.state() is before
+            assert self.harness.state() is before
 
     @rule(seconds=st.sampled_from([1.0, INITIAL_OPEN_SECONDS, MAX_OPEN_SECONDS]))
     def wait(self, seconds: float) -> None:
-        self.world.clock.now += seconds
+        self.harness.clock.now += seconds
 
     @invariant()
-    def there_is_at_most_one_probe_and_the_longest_pause_is_always_enough_for_one(self) -> None:
+    def at_most_one_probe_and_maximum_delay_admits_one(self) -> None:
         assert self.probes <= 1
         if not self.probes:
-            now = self.world.clock.now
-            self.world.clock.now = now + MAX_OPEN_SECONDS
-            self.world.breaker.check()
-            self.world.clock.now = now
+            now = self.harness.clock.now
+            self.harness.clock.now = now + MAX_OPEN_SECONDS
+            self.harness.breaker.check()
+            self.harness.clock.now = now
 
 
 TestInterleaved = Interleaved.TestCase

@@ -21,19 +21,19 @@ from freehold.snowflake.budget import RateLimiter, RateLimits, TokenBucket, stri
 from freehold.snowflake.shares import FULL_SHARE
 from tests.unit.snowflake.test_pool import SETTINGS
 
-ACCOUNT = "AWS_EU_CENTRAL_1.XY12345"
-LOGIN = replace(SETTINGS, account_key=ACCOUNT)
-FEW = RateLimit(rate=1, burst=1)
-MANY = RateLimit(rate=10_000, burst=10_000)
+ACCOUNT_KEY = "AWS_EU_CENTRAL_1.XY12345"
+VERIFIED_SETTINGS = replace(SETTINGS, account_key=ACCOUNT_KEY)
+LOW_LIMIT = RateLimit(rate=1, burst=1)
+HIGH_LIMIT = RateLimit(rate=10_000, burst=10_000)
 
 
 @pytest.mark.parametrize(
-    ("budgets", "limits"),
+    ("limiter", "limits"),
     [
         ([], RateLimits(DEFAULT_CONTROLLER_RATE_LIMIT, DEFAULT_ACCOUNT_RATE_LIMIT)),
         ([None, RateLimitSettings()], RateLimits(DEFAULT_CONTROLLER_RATE_LIMIT, DEFAULT_ACCOUNT_RATE_LIMIT)),
-        ([RateLimitSettings(per_controller=FEW)], RateLimits(FEW, DEFAULT_ACCOUNT_RATE_LIMIT)),
-        ([None, RateLimitSettings(per_account=MANY)], RateLimits(DEFAULT_CONTROLLER_RATE_LIMIT, MANY)),
+        ([RateLimitSettings(per_controller=LOW_LIMIT)], RateLimits(LOW_LIMIT, DEFAULT_ACCOUNT_RATE_LIMIT)),
+        ([None, RateLimitSettings(per_account=HIGH_LIMIT)], RateLimits(DEFAULT_CONTROLLER_RATE_LIMIT, HIGH_LIMIT)),
         (
             [
                 RateLimitSettings(per_account=RateLimit(rate=5, burst=90)),
@@ -43,25 +43,25 @@ MANY = RateLimit(rate=10_000, burst=10_000)
         ),
     ],
 )
-def test_strictest_rate_and_burst_apply(budgets: list[RateLimitSettings | None], limits: RateLimits) -> None:
-    assert strictest_limits(budgets) == limits
+def test_strictest_rate_and_burst_apply(limiter: list[RateLimitSettings | None], limits: RateLimits) -> None:
+    assert strictest_limits(limiter) == limits
 
 
 @given(st.lists(st.tuples(st.floats(0, 0.3), st.sampled_from(["take", "take", "less", "more"])), max_size=60))
 def test_tokens_taken_never_exceed_tokens_added_across_resizes(steps: list[tuple[float, str]]) -> None:
-    now, most, rate = 0.0, 0.0, 10.0
+    now, available, rate = 0.0, 0.0, 10.0
     bucket = TokenBucket(0, now)
     bucket.resize(rate, 3, now)
     for elapsed, step in steps:
-        now, most = now + elapsed, min(3.0, most + elapsed * rate)
+        now, available = now + elapsed, min(3.0, available + elapsed * rate)
         if step == "take" and bucket.delay(now) == 0:
             bucket.take(now)
-            most -= 1
-            assert most >= -1e-6
+            available -= 1
+            assert available >= -1e-6
         elif step in ("less", "more"):
             rate = max(2.5, rate / 2) if step == "less" else min(10.0, rate * 2)
             bucket.resize(rate, rate * 0.3, now)
-            most = min(rate * 0.3, most)
+            available = min(rate * 0.3, available)
 
 
 def test_wait_returns_time_until_next_token() -> None:
@@ -75,142 +75,142 @@ def test_wait_returns_time_until_next_token() -> None:
     assert bucket.delay(1000.0) == float("inf")
 
 
-class World:
+class LimiterHarness:
     """A rate limiter whose share and clock are set by the test, and its waiting statements."""
 
     def __init__(self) -> None:
         self.now = 1000.0
         self.share = FULL_SHARE
-        self.budgets = RateLimiter(lambda _: self.share, clock=lambda: self.now)
-        self.budgets.set_limits(ACCOUNT, RateLimits(MANY, MANY))
+        self.limiter = RateLimiter(lambda _: self.share, clock=lambda: self.now)
+        self.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, HIGH_LIMIT))
         self.sent: list[int] = []
         self.tasks: list[asyncio.Task[None]] = []
 
-    async def ask(self, statements: int, rank: float = 0) -> None:
+    async def submit(self, statements: int, priority: float = 0) -> None:
         """Queue more statements with the given priority."""
 
         async def take(number: int) -> None:
-            with urgency.use_priority(rank):
-                await self.budgets.take(LOGIN)
+            with urgency.use_priority(priority):
+                await self.limiter.take(VERIFIED_SETTINGS)
             self.sent.append(number)
 
         self.tasks += [asyncio.create_task(take(len(self.tasks) + each)) for each in range(statements)]
-        await self.wait(0.0)
+        await self.advance(0.0)
 
-    async def wait(self, seconds: float) -> None:
+    async def advance(self, seconds: float) -> None:
         """Advance the clock and let admitted statements proceed."""
         self.now += seconds
-        self.budgets.resize()
+        self.limiter.resize()
         for _ in range(3 * len(self.tasks)):
             await asyncio.sleep(0)
 
 
 @pytest.fixture
-async def world() -> AsyncIterator[World]:
-    world = World()
-    yield world
-    for task in world.tasks:
+async def harness() -> AsyncIterator[LimiterHarness]:
+    harness = LimiterHarness()
+    yield harness
+    for task in harness.tasks:
         task.cancel()
 
 
-async def test_statements_are_sent_in_order_and_canceled_waiter_takes_no_token(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=1, burst=1)))
-    await world.ask(4)
-    world.tasks[0].cancel()
-    world.tasks[2].cancel()
-    await world.wait(1.0)
-    assert world.sent == [1]
-    await world.wait(1.0)
-    assert world.sent == [1, 3]
+async def test_statements_are_sent_in_order_and_canceled_waiter_takes_no_token(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=1, burst=1)))
+    await harness.submit(4)
+    harness.tasks[0].cancel()
+    harness.tasks[2].cancel()
+    await harness.advance(1.0)
+    assert harness.sent == [1]
+    await harness.advance(1.0)
+    assert harness.sent == [1, 3]
 
 
-async def test_highest_priority_goes_first_without_starving_oldest_waiter(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=1, burst=1)))
-    await world.ask(4, rank=3)
-    await world.ask(10, rank=0)
+async def test_highest_priority_goes_first_without_starving_oldest_waiter(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=1, burst=1)))
+    await harness.submit(4, priority=3)
+    await harness.submit(10, priority=0)
     for _ in range(14):
-        await world.wait(1.0)
+        await harness.advance(1.0)
     # One statement in four is the oldest waiter.
-    assert world.sent == [0, 4, 5, 6, 1, 7, 8, 9, 2, 10, 11, 12, 3, 13]
+    assert harness.sent == [0, 4, 5, 6, 1, 7, 8, 9, 2, 10, 11, 12, 3, 13]
 
 
-async def test_priority_raised_while_waiting_takes_effect(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
-    await world.ask(1)
-    await world.wait(1.0)
-    await world.ask(3, rank=3)
+async def test_priority_raised_while_waiting_takes_effect(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, LOW_LIMIT))
+    await harness.submit(1)
+    await harness.advance(1.0)
+    await harness.submit(3, priority=3)
     common, context = urgency.new_shared_priority()
-    flight = asyncio.create_task(world.budgets.take(LOGIN), context=context)
-    await world.wait(0.0)
+    flight = asyncio.create_task(harness.limiter.take(VERIFIED_SETTINGS), context=context)
+    await harness.advance(0.0)
     common.raise_to(urgency.current_priority())
-    await world.wait(1.0)
+    await harness.advance(1.0)
     assert flight.done()
-    assert world.sent == [0]
+    assert harness.sent == [0]
 
 
 async def test_statement_waits_without_share_and_proceeds_once_granted() -> None:
     share = 0
-    budgets = RateLimiter(lambda _: share)
-    task = asyncio.create_task(budgets.take(LOGIN))
+    limiter = RateLimiter(lambda _: share)
+    task = asyncio.create_task(limiter.take(VERIFIED_SETTINGS))
     done, _ = await asyncio.wait({task}, timeout=0.05)
     assert not done
     share = FULL_SHARE
-    budgets.resize()
+    limiter.resize()
     await asyncio.wait_for(task, 10)
 
 
 @pytest.mark.parametrize(
-    ("limits", "share", "at_once", "in_a_second"),
+    ("limits", "share", "burst", "per_second"),
     [
-        (RateLimits(RateLimit(rate=5, burst=3), MANY), FULL_SHARE, 3, 5),
-        (RateLimits(MANY, RateLimit(rate=5, burst=3)), FULL_SHARE, 3, 5),
-        (RateLimits(MANY, RateLimit(rate=10, burst=6)), FULL_SHARE // 2, 3, 5),
+        (RateLimits(RateLimit(rate=5, burst=3), HIGH_LIMIT), FULL_SHARE, 3, 5),
+        (RateLimits(HIGH_LIMIT, RateLimit(rate=5, burst=3)), FULL_SHARE, 3, 5),
+        (RateLimits(HIGH_LIMIT, RateLimit(rate=10, burst=6)), FULL_SHARE // 2, 3, 5),
         (RateLimits(RateLimit(rate=5, burst=4), RateLimit(rate=7, burst=3)), FULL_SHARE, 3, 6),
-        (RateLimits(MANY, RateLimit(rate=8, burst=1)), FULL_SHARE // 4, 1, 2),
+        (RateLimits(HIGH_LIMIT, RateLimit(rate=8, burst=1)), FULL_SHARE // 4, 1, 2),
     ],
     ids=["per controller", "per account", "a share of the account's", "both", "a share that is less than a statement"],
 )
 async def test_throughput_matches_limits(
-    world: World, limits: RateLimits, share: int, at_once: int, in_a_second: int
+    harness: LimiterHarness, limits: RateLimits, share: int, burst: int, per_second: int
 ) -> None:
-    world.share = share
-    world.budgets.set_limits(ACCOUNT, limits)
-    await world.ask(1)
+    harness.share = share
+    harness.limiter.set_limits(ACCOUNT_KEY, limits)
+    await harness.submit(1)
     for _ in range(2):
-        await world.wait(60)  # The first statement is sent and the buckets refill.
-    await world.ask(20)
-    assert len(world.sent) == 1 + at_once
+        await harness.advance(60)  # The first statement is sent and the buckets refill.
+    await harness.submit(20)
+    assert len(harness.sent) == 1 + burst
     for _ in range(64):
-        await world.wait(1 / 64)
-    assert len(world.sent) == 1 + at_once + in_a_second
+        await harness.advance(1 / 64)
+    assert len(harness.sent) == 1 + burst + per_second
 
 
-async def test_new_process_starts_with_empty_account_bucket(world: World) -> None:
-    await world.ask(1)
-    assert not world.sent
-    await world.wait(0.01)
-    assert world.sent
+async def test_new_process_starts_with_empty_account_bucket(harness: LimiterHarness) -> None:
+    await harness.submit(1)
+    assert not harness.sent
+    await harness.advance(0.01)
+    assert harness.sent
 
 
-async def test_changed_limits_apply_to_existing_waiters(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
-    await world.ask(100)
-    await world.wait(1.0)
-    assert len(world.sent) == 1
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=10, burst=10)))
-    await world.wait(1.0)
-    assert len(world.sent) == 11
+async def test_changed_limits_apply_to_existing_waiters(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, LOW_LIMIT))
+    await harness.submit(100)
+    await harness.advance(1.0)
+    assert len(harness.sent) == 1
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=10, burst=10)))
+    await harness.advance(1.0)
+    assert len(harness.sent) == 11
 
 
-async def test_accounts_are_independent_and_unverified_account_is_not_limited(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
-    await world.ask(1)
-    other = asyncio.create_task(world.budgets.take(replace(SETTINGS, account_key="AWS_EU_CENTRAL_1.OTHER")))
-    await world.budgets.take(replace(SETTINGS, account_key=None))
-    await world.wait(0.0)
-    await world.wait(0.1)
+async def test_accounts_are_independent_and_unverified_account_is_not_limited(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, LOW_LIMIT))
+    await harness.submit(1)
+    other = asyncio.create_task(harness.limiter.take(replace(SETTINGS, account_key="AWS_EU_CENTRAL_1.OTHER")))
+    await harness.limiter.take(replace(SETTINGS, account_key=None))
+    await harness.advance(0.0)
+    await harness.advance(0.1)
     await asyncio.wait_for(other, 10)
-    assert not world.sent
+    assert not harness.sent
 
 
 @pytest.mark.parametrize(
@@ -219,47 +219,49 @@ async def test_accounts_are_independent_and_unverified_account_is_not_limited(wo
     ids=["idle", "some", "more", "all", "all for a moment", "more than there is"],
 )
 async def test_demand_is_usage_plus_headroom_and_grows_with_waiters(
-    world: World, statements: int, seconds: float, demand: int
+    harness: LimiterHarness, statements: int, seconds: float, demand: int
 ) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=10, burst=110)))
-    await world.ask(1)
-    await world.wait(60)
-    world.budgets.demands()
-    await world.ask(statements)
-    await world.wait(seconds)
-    assert world.budgets.demands() == {ACCOUNT: demand}
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=10, burst=110)))
+    await harness.submit(1)
+    await harness.advance(60)
+    harness.limiter.demands()
+    await harness.submit(statements)
+    await harness.advance(seconds)
+    assert harness.limiter.demands() == {ACCOUNT_KEY: demand}
     for _ in range(2):
-        await world.wait(60)
-        world.budgets.demands()
-    await world.wait(1)
-    assert world.budgets.demands() == {ACCOUNT: 0}
+        await harness.advance(60)
+        harness.limiter.demands()
+    await harness.advance(1)
+    assert harness.limiter.demands() == {ACCOUNT_KEY: 0}
 
 
-async def test_demand_smooths_small_changes_but_drops_quickly_after_flood(world: World) -> None:
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=100, burst=1000)))
-    await world.ask(1)
-    await world.wait(60)
+async def test_demand_smooths_small_changes_but_drops_quickly_after_flood(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=100, burst=1000)))
+    await harness.submit(1)
+    await harness.advance(60)
     demands = []
     for statements in (0, 15, 0, 270, 0):
-        await world.ask(statements)
-        await world.wait(3)
-        demands.append(world.budgets.demands()[ACCOUNT] / FULL_SHARE)
+        await harness.submit(statements)
+        await harness.advance(3)
+        demands.append(harness.limiter.demands()[ACCOUNT_KEY] / FULL_SHARE)
     assert demands == pytest.approx([0, 0.0125, 0.01, 1, 0.125], abs=0.001)
 
 
 @pytest.mark.parametrize(("waiting", "demand"), [(1, 8_000), (32, FULL_SHARE)])
-async def test_demand_is_low_for_one_waiter_and_full_for_many(world: World, waiting: int, demand: int) -> None:
-    world.share = 0
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=50, burst=100)))
-    await world.ask(waiting)
-    await world.wait(3)
-    assert world.budgets.demands() == {ACCOUNT: demand}
+async def test_demand_is_low_for_one_waiter_and_full_for_many(
+    harness: LimiterHarness, waiting: int, demand: int
+) -> None:
+    harness.share = 0
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=50, burst=100)))
+    await harness.submit(waiting)
+    await harness.advance(3)
+    assert harness.limiter.demands() == {ACCOUNT_KEY: demand}
 
 
-async def test_repeatedly_throttled_sender_demands_full_rate(world: World) -> None:
-    world.share = FULL_SHARE // 3
-    world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=48, burst=1)))
+async def test_repeatedly_throttled_sender_demands_full_rate(harness: LimiterHarness) -> None:
+    harness.share = FULL_SHARE // 3
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, RateLimit(rate=48, burst=1)))
     for _ in range(30):
-        await world.ask(1)
-        await world.wait(0.07)
-    assert world.budgets.demands() == {ACCOUNT: FULL_SHARE}
+        await harness.submit(1)
+        await harness.advance(0.07)
+    assert harness.limiter.demands() == {ACCOUNT_KEY: FULL_SHARE}

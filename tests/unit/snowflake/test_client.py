@@ -20,7 +20,7 @@ from tests.unit.snowflake.test_pool import SETTINGS, StubConnection
 TAG = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
 
 
-class Lost(Exception):
+class LeaseLost(Exception):
     """Another replica holds the Lease."""
 
 
@@ -44,12 +44,12 @@ class SlowLogin(SnowflakeClient):
 
     def require_active(self) -> None:
         if not self.active:
-            raise Lost
+            raise LeaseLost
 
 
 async def test_lease_lost_during_login_blocks_statement() -> None:
     async with SlowLogin() as snowflake:
-        with pytest.raises(Lost):
+        with pytest.raises(LeaseLost):
             await snowflake.execute(SETTINGS, keywords("CREATE DATABASE D"), TAG, precondition=snowflake.require_active)
         assert snowflake.sent == []
         await snowflake.execute(SETTINGS, keywords("SHOW DATABASES"), TAG)
@@ -57,19 +57,19 @@ async def test_lease_lost_during_login_blocks_statement() -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "limit"), [(None, 60), (timedelta(seconds=20), 20), (timedelta(seconds=90), 60)], ids=str
+    ("configured", "limit"), [(None, 60), (timedelta(seconds=20), 20), (timedelta(seconds=90), 60)], ids=str
 )
 async def test_session_uses_shortest_configured_timeout(
-    monkeypatch: pytest.MonkeyPatch, given: timedelta | None, limit: int
+    monkeypatch: pytest.MonkeyPatch, configured: timedelta | None, limit: int
 ) -> None:
     opened: list[timedelta] = []
 
-    async def record(_settings: ConnectionSettings, _tag: str, longest: timedelta, _fence: object) -> Session:
-        opened.append(longest)
-        raise Lost
+    async def record(_settings: ConnectionSettings, _tag: str, timeout: timedelta, _fence: object) -> Session:
+        opened.append(timeout)
+        raise LeaseLost
 
     monkeypatch.setattr(Session, "open", record)
     async with SnowflakeClient("test", statement_timeout=timedelta(seconds=60)) as snowflake:
-        with pytest.raises(Lost):
-            await snowflake.execute(replace(SETTINGS, statement_timeout=given), keywords("SHOW DATABASES"), TAG)
+        with pytest.raises(LeaseLost):
+            await snowflake.execute(replace(SETTINGS, statement_timeout=configured), keywords("SHOW DATABASES"), TAG)
     assert opened == [timedelta(seconds=limit)]

@@ -42,22 +42,22 @@ PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519Pri
 
 
 def pem(
-    key: PrivateKey, encryption: KeySerializationEncryption = PLAIN, form: PrivateFormat = PrivateFormat.PKCS8
+    key: PrivateKey, encryption: KeySerializationEncryption = PLAIN, key_format: PrivateFormat = PrivateFormat.PKCS8
 ) -> bytes:
-    return key.private_bytes(Encoding.PEM, form, encryption)
+    return key.private_bytes(Encoding.PEM, key_format, encryption)
 
 
 def der(
-    key: PrivateKey, encryption: KeySerializationEncryption = PLAIN, form: PrivateFormat = PrivateFormat.PKCS8
+    key: PrivateKey, encryption: KeySerializationEncryption = PLAIN, key_format: PrivateFormat = PrivateFormat.PKCS8
 ) -> bytes:
-    return key.private_bytes(Encoding.DER, form, encryption)
+    return key.private_bytes(Encoding.DER, key_format, encryption)
 
 
 @pytest.mark.parametrize(
     ("stored", "passphrase", "key"),
     [
         pytest.param(pem(RSA), None, RSA, id="PKCS 8"),
-        pytest.param(pem(RSA, form=PrivateFormat.TraditionalOpenSSL), None, RSA, id="PKCS 1"),
+        pytest.param(pem(RSA, key_format=PrivateFormat.TraditionalOpenSSL), None, RSA, id="PKCS 1"),
         pytest.param(pem(RSA, BestAvailableEncryption(b"secret")), b"secret", RSA, id="encrypted PKCS 8"),
         pytest.param(pem(EC), None, EC, id="EC"),
         pytest.param(pem(RSA).replace(b"\n", b"\r\n"), None, RSA, id="CRLF"),
@@ -65,10 +65,10 @@ def der(
         pytest.param(pem(RSA).replace(b"\n", b"\\n"), None, RSA, id="escaped line breaks"),
         pytest.param(pem(RSA).replace(b"\n", b"\\r\\n"), None, RSA, id="escaped CRLF"),
         pytest.param(pem(BIG), None, BIG, id="4096 bits"),
-        pytest.param(pem(EC, form=PrivateFormat.TraditionalOpenSSL), None, EC, id="SEC 1"),
+        pytest.param(pem(EC, key_format=PrivateFormat.TraditionalOpenSSL), None, EC, id="SEC 1"),
         pytest.param(pem(EC, BestAvailableEncryption(b"secret")), b"secret", EC, id="encrypted EC"),
         pytest.param(der(RSA), None, RSA, id="DER"),
-        pytest.param(der(RSA, form=PrivateFormat.TraditionalOpenSSL), None, RSA, id="PKCS 1 in DER"),
+        pytest.param(der(RSA, key_format=PrivateFormat.TraditionalOpenSSL), None, RSA, id="PKCS 1 in DER"),
         pytest.param(der(RSA, BestAvailableEncryption(b"secret")), b"secret", RSA, id="encrypted DER"),
         pytest.param(base64.b64encode(der(RSA)), None, RSA, id="base64 without armour"),
         pytest.param(base64.encodebytes(der(RSA)).replace(b"\n", b"\r\n"), None, RSA, id="the same in lines"),
@@ -79,11 +79,11 @@ def der(
 def test_private_key_is_parsed_in_every_common_format(
     stored: bytes, passphrase: bytes | None, key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
 ) -> None:
-    found = parse_key_pair(stored, passphrase, SOURCE)
+    parsed = parse_key_pair(stored, passphrase, SOURCE)
 
     public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
-    assert load_der_private_key(found.private_key, None).public_key() == key.public_key()
-    assert found.fingerprint == "SHA256:" + base64.b64encode(hashlib.sha256(public).digest()).decode()
+    assert load_der_private_key(parsed.private_key, None).public_key() == key.public_key()
+    assert parsed.fingerprint == "SHA256:" + base64.b64encode(hashlib.sha256(public).digest()).decode()
 
 
 @pytest.mark.parametrize(
@@ -109,12 +109,12 @@ def test_private_key_is_parsed_in_every_common_format(
     ],
 )
 def test_invalid_key_is_rejected_with_specific_message(stored: bytes, passphrase: bytes | None, mistake: str) -> None:
-    with pytest.raises(ConfigurationError, match=mistake) as refusal:
+    with pytest.raises(ConfigurationError, match=mistake) as caught:
         parse_key_pair(stored, passphrase, SOURCE)
 
-    assert SOURCE in str(refusal.value)
+    assert SOURCE in str(caught.value)
     middle = len(stored) // 2
-    assert stored[middle : middle + 20].decode(errors="replace") not in str(refusal.value)
+    assert stored[middle : middle + 20].decode(errors="replace") not in str(caught.value)
 
 
 @pytest.mark.parametrize("stored", [b"ey.J.0", b"ey.J.0\n", b"  ey.J.0\r\n"])
@@ -124,10 +124,10 @@ def test_whitespace_around_token_is_stripped(stored: bytes) -> None:
 
 @pytest.mark.parametrize("stored", [b"token: canary", b"canary\ncanary", b"canary\xff", "canaryé".encode()])
 def test_invalid_token_is_rejected_without_being_shown(stored: bytes) -> None:
-    with pytest.raises(ConfigurationError, match=SOURCE) as refusal:
+    with pytest.raises(ConfigurationError, match=SOURCE) as caught:
         credentials.parse_token(stored, SOURCE)
 
-    assert "canary" not in "".join(traceback.format_exception(refusal.value))
+    assert "canary" not in "".join(traceback.format_exception(caught.value))
 
 
 @pytest.mark.parametrize(

@@ -39,20 +39,20 @@ def test_remedy_is_a_sentence() -> None:
 
 
 @pytest.mark.parametrize(
-    ("numbers", "kind"),
+    ("numbers", "error_class"),
     [(errors.OUTCOME_UNKNOWN_NUMBERS, ErrorClass.TRANSIENT), (errors.NAME_TAKEN_NUMBERS, ErrorClass.EXISTS)],
 )
-def test_codes_with_special_handling_have_expected_class(numbers: frozenset[int], kind: ErrorClass) -> None:
-    assert {classify(number) for number in numbers} == {kind}
+def test_codes_with_special_handling_have_expected_class(numbers: frozenset[int], error_class: ErrorClass) -> None:
+    assert {classify(number) for number in numbers} == {error_class}
 
 
 def test_every_emulator_error_code_has_a_row() -> None:
     """The emulator's codes were collected independently from known Snowflake responses."""
     source = inspect.getsource(endpoint_errors)
-    answered = {int(number) for number in re.findall(r"(?:SqlError|LoginError)\(\s*(\d+)", source)}
+    emulator_codes = {int(number) for number in re.findall(r"(?:SqlError|LoginError)\(\s*(\d+)", source)}
 
-    assert len(answered) > 90
-    assert sorted(number for number in answered if find_known_error(number) is None) == []
+    assert len(emulator_codes) > 90
+    assert sorted(number for number in emulator_codes if find_known_error(number) is None) == []
 
 
 @pytest.mark.parametrize("number", [260009, 90101, 2032, 3022])
@@ -60,14 +60,14 @@ def test_codes_invented_by_other_programs_are_unknown(number: int) -> None:
     assert classify(number) is ErrorClass.UNKNOWN
 
 
-_LOCKS_OUT = (
+_LOCKOUT_MESSAGE = (
     "SQL compilation error:\nNetwork policy NP cannot be activated. Requestor IP address/Token, 127.0.0.1, must be "
     "included in the allowed_ip_list or allowed network rules."
 )
 
 
 @pytest.mark.parametrize(
-    ("number", "sqlstate", "message", "kind"),
+    ("number", "sqlstate", "message", "error_class"),
     [
         (2003, "42S02", "", ErrorClass.MISSING),
         (2043, None, "", ErrorClass.MISSING),
@@ -80,8 +80,8 @@ _LOCKS_OUT = (
         (999999, "08006", "", ErrorClass.TRANSIENT),
         (999999, "99999", "", ErrorClass.UNKNOWN),
         (999999, "99999", "Object found is of type 'VIEW', not specified type 'TABLE'.", ErrorClass.EXISTS),
-        (999999, "99999", _LOCKS_OUT, ErrorClass.TERMINAL),
-        (None, None, _LOCKS_OUT, ErrorClass.TERMINAL),
+        (999999, "99999", _LOCKOUT_MESSAGE, ErrorClass.TERMINAL),
+        (None, None, _LOCKOUT_MESSAGE, ErrorClass.TERMINAL),
         (2003, "02000", "Object found is of type 'VIEW', not specified type 'TABLE'.", ErrorClass.MISSING),
         (
             999999,
@@ -93,9 +93,9 @@ _LOCKS_OUT = (
     ],
 )
 def test_error_is_classified_by_code_then_message_then_sqlstate(
-    number: int | None, sqlstate: str | None, message: str, kind: ErrorClass
+    number: int | None, sqlstate: str | None, message: str, error_class: ErrorClass
 ) -> None:
-    assert classify(number, sqlstate, message) is kind
+    assert classify(number, sqlstate, message) is error_class
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ def test_write_outcome_is_known_only_for_definite_errors(error: SnowflakeError, 
 
 
 @pytest.mark.parametrize(
-    ("number", "sqlstate", "message", "told"),
+    ("number", "sqlstate", "message", "expected"),
     [
         (606, "57P03", "No active warehouse selected.", "000606 (57P03): No active warehouse selected. Grant USAGE on"),
         (390101, None, "User access disabled", "390101: User access disabled. Enable the user: ALTER USER ..."),
@@ -43,17 +43,17 @@ def test_write_outcome_is_known_only_for_definite_errors(error: SnowflakeError, 
     ],
 )
 def test_error_formats_code_message_and_remedy_on_one_line(
-    number: int | None, sqlstate: str | None, message: str, told: str
+    number: int | None, sqlstate: str | None, message: str, expected: str
 ) -> None:
     text = str(SnowflakeError(message, number=number, sqlstate=sqlstate, query_id="01b2"))
 
-    assert text.startswith(told)
+    assert text.startswith(expected)
     assert text.endswith(suggest_remedy(number))
     assert "\n" not in text
 
 
 @pytest.mark.parametrize(
-    ("number", "lacking", "advised"),
+    ("number", "missing", "remedy"),
     [
         (3001, "CREATE TABLE granted on SCHEMA D.S", 'Run GRANT CREATE TABLE ON SCHEMA D.S TO ROLE "R".'),
         (3001, 'OWNERSHIP granted on TABLE D."my s".T', 'Run GRANT OWNERSHIP ON TABLE D."my s".T TO ROLE "R".'),
@@ -67,11 +67,13 @@ def test_error_formats_code_message_and_remedy_on_one_line(
         (2003, "at least one privilege granted on TABLE D.S.T", ""),
     ],
 )
-@pytest.mark.parametrize("others", ["", " or one of your secondary roles"])
-def test_missing_privilege_is_reported_as_grant_statement(number: int, lacking: str, advised: str, others: str) -> None:
-    message = f"SQL access control error:\nInsufficient. Your primary role R{others} must have {lacking}."
+@pytest.mark.parametrize("secondary_roles", ["", " or one of your secondary roles"])
+def test_missing_privilege_is_reported_as_grant_statement(
+    number: int, missing: str, remedy: str, secondary_roles: str
+) -> None:
+    message = f"SQL access control error:\nInsufficient. Your primary role R{secondary_roles} must have {missing}."
 
-    assert suggest_remedy(number, message) == advised
+    assert suggest_remedy(number, message) == remedy
 
 
 @pytest.mark.parametrize("name", ["R2", '"my role"'])
@@ -82,7 +84,7 @@ def test_role_name_in_remedy_is_quoted_once(name: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("message", "query", "told", "trace"),
+    ("message", "query", "expected", "trace"),
     [
         ("SQL execution error", "01b2", "SQL execution error", "query 01b2"),
         (
@@ -104,8 +106,8 @@ def test_role_name_in_remedy_is_quoted_once(name: str) -> None:
     ],
 )
 def test_query_and_incident_ids_are_separated_from_message(
-    message: str, query: str | None, told: str, trace: str
+    message: str, query: str | None, expected: str, trace: str
 ) -> None:
     error = SnowflakeError(message, query_id=query)
-    assert str(error) == told
+    assert str(error) == expected
     assert error.trace == trace

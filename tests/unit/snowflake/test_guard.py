@@ -18,7 +18,7 @@ from tests.unit.snowflake.test_pool import SETTINGS
 
 WRONG = replace(SETTINGS, revision="1")
 CHANGED = replace(WRONG, revision="2")
-REFUSED = CredentialsRefused("wrong password", number=390100, error_class=ErrorClass.AUTHENTICATION)
+REJECTION = CredentialsRefused("wrong password", number=390100, error_class=ErrorClass.AUTHENTICATION)
 
 
 @dataclass
@@ -27,22 +27,22 @@ class Account:
 
     now: datetime = datetime(2026, 11, 30, tzinfo=UTC)
     attempts: int = 0
-    failure: Exception | None = REFUSED
-    may_answer: asyncio.Event = field(default_factory=asyncio.Event)
+    failure: Exception | None = REJECTION
+    may_respond: asyncio.Event = field(default_factory=asyncio.Event)
 
     def __post_init__(self) -> None:
-        self.turns = LocalLocks(lambda: self.now)
-        self.may_answer.set()
+        self.locks = LocalLocks(lambda: self.now)
+        self.may_respond.set()
 
     async def login(self, guard: LoginGuard, settings: ConnectionSettings = WRONG) -> None:
         async with guard.attempt(settings):
             self.attempts += 1
-            await self.may_answer.wait()
+            await self.may_respond.wait()
             if self.failure:
                 raise self.failure
 
-    def process(self) -> LoginGuard:
-        return LoginGuard(self.turns)
+    def new_guard(self) -> LoginGuard:
+        return LoginGuard(self.locks)
 
 
 @pytest.fixture
@@ -51,19 +51,19 @@ def account() -> Account:
 
 
 async def test_many_processes_and_roles_with_wrong_password_make_one_attempt(account: Account) -> None:
-    processes = [account.process() for _ in range(5)]
-    answers = await asyncio.gather(
+    processes = [account.new_guard() for _ in range(5)]
+    results = await asyncio.gather(
         *(account.login(each, WRONG.with_role(role)) for each in processes for role in (None, "A", "B")),
         return_exceptions=True,
     )
 
     assert account.attempts == 1
-    assert {(type(each), str(each)) for each in answers} == {(CredentialsRefused, str(REFUSED))}
-    assert all(isinstance(each, CredentialsRefused) and each.error_class is REFUSED.error_class for each in answers)
+    assert {(type(each), str(each)) for each in results} == {(CredentialsRefused, str(REJECTION))}
+    assert all(isinstance(each, CredentialsRefused) and each.error_class is REJECTION.error_class for each in results)
 
 
 @pytest.mark.parametrize(
-    ("settings", "after", "tried"),
+    ("settings", "after", "retried"),
     [
         (WRONG, timedelta(0), False),
         (WRONG, RETRY_INTERVAL - timedelta(seconds=1), False),
@@ -77,36 +77,36 @@ async def test_many_processes_and_roles_with_wrong_password_make_one_attempt(acc
 )
 @pytest.mark.parametrize("same_process", [True, False])
 async def test_rejected_login_is_retried_after_change_or_cooldown(
-    account: Account, settings: ConnectionSettings, after: timedelta, tried: bool, same_process: bool
+    account: Account, settings: ConnectionSettings, after: timedelta, retried: bool, same_process: bool
 ) -> None:
-    first = account.process()
+    first = account.new_guard()
     with pytest.raises(CredentialsRefused):
         await account.login(first)
     account.now += after
 
     with pytest.raises(CredentialsRefused):
-        await account.login(first if same_process else account.process(), settings)
-    assert account.attempts == 1 + tried
+        await account.login(first if same_process else account.new_guard(), settings)
+    assert account.attempts == 1 + retried
 
 
 async def test_check_reports_only_rejected_logins_without_taking_lock(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
-        await account.login(account.process())
-    with pytest.raises(CredentialsRefused, match=str(REFUSED)):
-        await account.process().check(WRONG)
-    await account.process().check(CHANGED)
+        await account.login(account.new_guard())
+    with pytest.raises(CredentialsRefused, match=str(REJECTION)):
+        await account.new_guard().check(WRONG)
+    await account.new_guard().check(CHANGED)
     account.failure = None
-    await account.login(account.process(), CHANGED)
-    await account.process().check(CHANGED)
+    await account.login(account.new_guard(), CHANGED)
+    await account.new_guard().check(CHANGED)
 
 
 async def test_rejection_lost_from_annotation_is_remembered_and_written_with_next(
     account: Account,
 ) -> None:
-    process = account.process()
+    process = account.new_guard()
     with pytest.raises(CredentialsRefused):
         await account.login(process)
-    account.turns._annotations.clear()
+    account.locks._annotations.clear()
     for _ in range(2):
         with pytest.raises(CredentialsRefused):
             await process.check(WRONG)
@@ -116,32 +116,32 @@ async def test_rejection_lost_from_annotation_is_remembered_and_written_with_nex
     with pytest.raises(CredentialsRefused):
         await account.login(process, CHANGED)
     with pytest.raises(CredentialsRefused):
-        await account.process().check(WRONG)
+        await account.new_guard().check(WRONG)
 
 
 async def test_earlier_rejection_for_same_user_is_kept(account: Account) -> None:
     for settings in (WRONG, CHANGED):
         with pytest.raises(CredentialsRefused):
-            await account.login(account.process(), settings)
+            await account.login(account.new_guard(), settings)
     for settings in (WRONG, CHANGED):
         with pytest.raises(CredentialsRefused):
-            await account.process().check(settings)
+            await account.new_guard().check(settings)
 
 
 @pytest.mark.parametrize("failure", [None, Unreachable("no")])
 async def test_login_that_is_not_rejected_allows_next_attempt(account: Account, failure: Exception | None) -> None:
     account.failure = failure
-    await asyncio.gather(*(account.login(account.process()) for _ in range(3)), return_exceptions=True)
+    await asyncio.gather(*(account.login(account.new_guard()) for _ in range(3)), return_exceptions=True)
     assert account.attempts == 3
 
 
 async def test_canceled_login_allows_next_attempt(account: Account) -> None:
-    account.may_answer.clear()
-    first, second = (asyncio.create_task(account.login(account.process())) for _ in range(2))
+    account.may_respond.clear()
+    first, second = (asyncio.create_task(account.login(account.new_guard())) for _ in range(2))
     await asyncio.sleep(0)
     await asyncio.sleep(0)
     first.cancel()
-    account.may_answer.set()
+    account.may_respond.set()
 
     with pytest.raises(CredentialsRefused):
         await second
@@ -150,30 +150,30 @@ async def test_canceled_login_allows_next_attempt(account: Account) -> None:
 
 async def test_lock_wait_times_out_with_transient_error(account: Account, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(guards, "LOCK_TIMEOUT", timedelta(seconds=0.01))
-    account.may_answer.clear()
-    hanging = asyncio.create_task(account.login(account.process()))
+    account.may_respond.clear()
+    hanging = asyncio.create_task(account.login(account.new_guard()))
     await asyncio.sleep(0)
 
     with pytest.raises(LoginNotAttempted, match="as the same user") as failure:
-        await account.login(account.process())
+        await account.login(account.new_guard())
 
     assert failure.value.error_class is ErrorClass.TRANSIENT
-    account.may_answer.set()
+    account.may_respond.set()
     with pytest.raises(CredentialsRefused):
         await hanging
 
 
 async def test_annotation_in_unknown_format_is_ignored(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
-        await account.login(account.process())
-    (name,) = account.turns._annotations
-    account.turns._annotations[name] = '[{"version": 2}]'
-    await account.process().check(WRONG)
+        await account.login(account.new_guard())
+    (name,) = account.locks._annotations
+    account.locks._annotations[name] = '[{"version": 2}]'
+    await account.new_guard().check(WRONG)
 
 
 async def test_annotation_does_not_contain_password(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
-        await account.login(account.process())
-    ((name, note),) = account.turns._annotations.items()
-    assert "wrong password" in note
-    assert SETTINGS.credential.password not in name + note  # type: ignore[union-attr]  # The credential is a Password.
+        await account.login(account.new_guard())
+    ((name, annotation),) = account.locks._annotations.items()
+    assert "wrong password" in annotation
+    assert SETTINGS.credential.password not in name + annotation  # type: ignore[union-attr]  # The credential is a Password.

@@ -107,13 +107,13 @@ async def test_failed_login_fails_all_waiters_and_next_caller_retries(pool: Sess
 
 async def test_canceled_waiter_does_not_cancel_login(pool: SessionPool, opener: Opener) -> None:
     opener.may_open.clear()
-    impatient = asyncio.create_task(connection(pool))
-    patient = asyncio.create_task(connection(pool))
+    canceled = asyncio.create_task(connection(pool))
+    remaining = asyncio.create_task(connection(pool))
     await asyncio.sleep(0)
-    impatient.cancel()
+    canceled.cancel()
     opener.may_open.set()
 
-    assert not (await patient).closed.is_set()
+    assert not (await remaining).closed.is_set()
     assert len(opener.opened) == 1
 
 

@@ -10,10 +10,10 @@ from freehold.snowflake.route import proxy_options, result_storage_domains
 from freehold.snowflake.settings import Proxy
 from tests.unit.snowflake.test_pool import SETTINGS
 
-HERE = replace(SETTINGS, host="acme.snowflakecomputing.com", domains=(".snowflakecomputing.com",))
-NOWHERE = {"proxy_host": "127.0.0.1", "proxy_port": 1, "proxy_scheme": "http"}
+ACCOUNT_SETTINGS = replace(SETTINGS, host="acme.snowflakecomputing.com", domains=(".snowflakecomputing.com",))
+BLOCKING_PROXY = {"proxy_host": "127.0.0.1", "proxy_port": 1, "proxy_scheme": "http"}
 PROXY = Proxy("https", "proxy.example.com", 3128, "team", "pa:ss", bypass="internal.example.com")
-THROUGH = {
+PROXY_OPTIONS = {
     "proxy_host": "proxy.example.com",
     "proxy_port": 3128,
     "proxy_scheme": "https",
@@ -29,25 +29,30 @@ def environment(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_without_proxy_only_account_hosts_and_regional_storage_are_reachable() -> None:
-    assert proxy_options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
-    known = replace(HERE, account_key="AWS_EU_CENTRAL_1.XY12345")
-    reached = "acme.snowflakecomputing.com,.snowflakecomputing.com,.s3.amazonaws.com,.s3.eu-central-1.amazonaws.com"
-    assert proxy_options(known) == {**NOWHERE, "no_proxy": reached}
+    assert proxy_options(replace(ACCOUNT_SETTINGS, domains=())) == {
+        **BLOCKING_PROXY,
+        "no_proxy": "acme.snowflakecomputing.com",
+    }
+    known = replace(ACCOUNT_SETTINGS, account_key="AWS_EU_CENTRAL_1.XY12345")
+    reachable = "acme.snowflakecomputing.com,.snowflakecomputing.com,.s3.amazonaws.com,.s3.eu-central-1.amazonaws.com"
+    assert proxy_options(known) == {**BLOCKING_PROXY, "no_proxy": reachable}
 
 
 def test_provider_proxy_handles_all_traffic() -> None:
-    assert proxy_options(replace(HERE, proxy=PROXY)) == THROUGH
+    assert proxy_options(replace(ACCOUNT_SETTINGS, proxy=PROXY)) == PROXY_OPTIONS
 
 
 def test_only_account_host_is_reachable_when_it_bypasses_proxy() -> None:
-    around = replace(HERE, proxy=replace(PROXY, bypass="internal.example.com, ACME.snowflakecomputing.com"), domains=())
-    assert proxy_options(around) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
+    bypassing = replace(
+        ACCOUNT_SETTINGS, proxy=replace(PROXY, bypass="internal.example.com, ACME.snowflakecomputing.com"), domains=()
+    )
+    assert proxy_options(bypassing) == {**BLOCKING_PROXY, "no_proxy": "acme.snowflakecomputing.com"}
 
 
 @pytest.mark.parametrize(
     ("name", "value", "proxy"),
     [
-        ("HTTPS_PROXY", "https://team:pa%3Ass@proxy.example.com:3128", THROUGH),
+        ("HTTPS_PROXY", "https://team:pa%3Ass@proxy.example.com:3128", PROXY_OPTIONS),
         ("https_proxy", "proxy:8080", {"proxy_host": "proxy", "proxy_port": 8080, "proxy_scheme": "http"}),
         ("ALL_PROXY", "http://proxy", {"proxy_host": "proxy", "proxy_port": 80, "proxy_scheme": "http"}),
     ],
@@ -56,9 +61,12 @@ def test_environment_proxy_is_used_unless_no_proxy_matches(
     name: str, value: str, proxy: dict[str, object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv(name, value)
-    assert proxy_options(HERE) == proxy
+    assert proxy_options(ACCOUNT_SETTINGS) == proxy
     monkeypatch.setenv("NO_PROXY", "snowflakecomputing.com,cluster.local")
-    assert proxy_options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
+    assert proxy_options(replace(ACCOUNT_SETTINGS, domains=())) == {
+        **BLOCKING_PROXY,
+        "no_proxy": "acme.snowflakecomputing.com",
+    }
 
 
 @pytest.mark.parametrize(

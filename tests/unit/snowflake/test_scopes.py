@@ -45,7 +45,7 @@ def test_binding_scope_is_its_unpaginated_list_query() -> None:
 
 
 @pytest.mark.parametrize(
-    ("askers", "rows", "worth"),
+    ("requesters", "rows", "cached"),
     [
         pytest.param(1, None, False, id="the first may be the only one"),
         pytest.param(2, None, True, id="with the second it is found out how large the scope is"),
@@ -59,8 +59,8 @@ def test_binding_scope_is_its_unpaginated_list_query() -> None:
         pytest.param(127, PAGE_SIZE * 25, True, id="is worth it for as many askers as are remembered"),
     ],
 )
-def test_whole_scope_is_read_when_cheaper(askers: int, rows: int | None, worth: bool) -> None:
-    assert should_cache(ShowScope(keywords("SHOW TABLES")), askers, rows) is worth
+def test_whole_scope_is_read_when_cheaper(requesters: int, rows: int | None, cached: bool) -> None:
+    assert should_cache(ShowScope(keywords("SHOW TABLES")), requesters, rows) is cached
 
 
 def test_grants_are_always_read_as_whole_scope() -> None:

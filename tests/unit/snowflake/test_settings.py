@@ -47,9 +47,9 @@ def settings(
     ],
 )
 def test_host_is_derived_from_account_unless_set(fields: dict[str, object], host: str) -> None:
-    found = settings(spec(**fields))
+    result = settings(spec(**fields))
 
-    assert (found.host, found.port) == (host, 443)
+    assert (result.host, result.port) == (host, 443)
 
 
 def test_trailing_newline_is_stripped_from_password() -> None:
@@ -67,7 +67,7 @@ OAUTH = {
     "clientSecretRef": CREDENTIALS["secretRef"],
     "tokenRequestURL": "https://x.snowflakecomputing.com",
 }
-NEEDING = {
+SECRET_CONSUMERS = {
     **{
         kind: {"authenticationType": kind}
         for kind in ("UsernamePassword", "KeyPair", "ProgrammaticAccessToken", "OAuthToken")
@@ -82,7 +82,7 @@ NEEDING = {
 """Configurations that read the Secret key `password`, for the login or for the proxy."""
 
 
-@pytest.mark.parametrize("fields", NEEDING.values(), ids=NEEDING)
+@pytest.mark.parametrize("fields", SECRET_CONSUMERS.values(), ids=SECRET_CONSUMERS)
 @pytest.mark.parametrize(
     ("secret", "message"),
     [
@@ -112,7 +112,7 @@ def test_missing_passphrase_is_reported() -> None:
         ({"user": None}, SECRET, r"spec\.user is missing"),
         ({"authenticationType": "OAuthClientCredentials"}, SECRET, r"spec\.oauth is missing"),
         ({}, {"password": b"\xff"}, "key password: the value is no text"),
-        (NEEDING["proxy"], {"password": b"team"}, "key password: the value isn't USER:PASSWORD"),
+        (SECRET_CONSUMERS["proxy"], {"password": b"team"}, "key password: the value isn't USER:PASSWORD"),
         ({"sessionParameters": {"Query_Tag": "x", "LOCK_TIMEOUT": "1"}}, SECRET, "relies on Query_Tag: remove"),
         ({"sessionParameters": {"ROWS_PER_RESULTSET": "1"}}, SECRET, "relies on ROWS_PER_RESULTSET"),
         (
@@ -131,13 +131,13 @@ def test_invalid_spec_that_bypassed_api_validation_is_rejected(
 
 def test_workload_identity_is_not_supported_unless_enabled() -> None:
     policy = LoginPolicy(SNOWFLAKE_HOSTS, frozenset({"team"}))
-    wanted = spec(authenticationType="WorkloadIdentity", credentials=None, user=None)
+    provider_spec = spec(authenticationType="WorkloadIdentity", credentials=None, user=None)
     with pytest.raises(NotSupported, match=r"workloadIdentity\.enabled"):
-        build_connection_settings(wanted, namespace="team", name="default", secret=None, policy=policy)
+        build_connection_settings(provider_spec, namespace="team", name="default", secret=None, policy=policy)
 
 
 def test_settings_include_timeouts_parameters_tag_and_proxy() -> None:
-    found = settings(
+    result = settings(
         spec(
             loginTimeoutSeconds=7,
             requestTimeoutSeconds=8,
@@ -148,11 +148,11 @@ def test_settings_include_timeouts_parameters_tag_and_proxy() -> None:
         {"password": b"team:pa:ss\n"},
     )
 
-    assert (found.login_timeout, found.statement_timeout) == (timedelta(seconds=7), timedelta(seconds=8))
-    assert (found.query_tag, found.parameters) == ("cost center 7", (("LOCK_TIMEOUT", "9"), ("WEEK_START", "1")))
-    assert found.proxy == Proxy("http", "p.snowflakecomputing.com", 80, "team", "pa:ss")
-    assert "pa:ss" not in repr(found)
-    assert hash(found)
+    assert (result.login_timeout, result.statement_timeout) == (timedelta(seconds=7), timedelta(seconds=8))
+    assert (result.query_tag, result.parameters) == ("cost center 7", (("LOCK_TIMEOUT", "9"), ("WEEK_START", "1")))
+    assert result.proxy == Proxy("http", "p.snowflakecomputing.com", 80, "team", "pa:ss")
+    assert "pa:ss" not in repr(result)
+    assert hash(result)
 
 
 def test_ca_bundle_without_valid_certificate_is_rejected() -> None:

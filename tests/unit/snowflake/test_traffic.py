@@ -24,15 +24,15 @@ from freehold.snowflake.traffic import MAX_READ_ATTEMPTS, READ_RETRY_WINDOW_SECO
 from freehold.sql import Sql, keywords
 from tests.unit.snowflake.test_pool import SETTINGS, Clock
 
-ASK, WRITE = keywords("SHOW ROLES"), keywords("CREATE ROLE R")
+READ, WRITE = keywords("SHOW ROLES"), keywords("CREATE ROLE R")
 
 
-def lost() -> SnowflakeError:
+def lost_response() -> SnowflakeError:
     return OutcomeUnknown("gone", error_class=ErrorClass.TRANSIENT)
 
 
 @dataclass
-class World:
+class ExecutorHarness:
     """Fakes the pool, rate limiter and connection of an executor, and records their calls.
 
     Attributes:
@@ -45,17 +45,17 @@ class World:
     """
 
     clock: Clock = field(default_factory=Clock)
-    passed: list[str] = field(default_factory=list)
-    ends: list[SnowflakeError | None] = field(default_factory=list)
-    login: Callable[[], SnowflakeError] | None = None
-    takes: float = 0.0
-    waits: asyncio.Event | None = None
+    calls: list[str] = field(default_factory=list)
+    outcomes: list[SnowflakeError | None] = field(default_factory=list)
+    login_error: Callable[[], SnowflakeError] | None = None
+    duration: float = 0.0
+    rate_limit_gate: asyncio.Event | None = None
     limit: timedelta | None = None
     opened: bool = True
 
     def __post_init__(self) -> None:
         self.breakers = CircuitBreakers(clock=self.clock, random=lambda: 0.5)
-        self.traffic = Executor(
+        self.executor = Executor(
             cast("SessionPool", self),
             "test",
             breakers=self.breakers,
@@ -65,147 +65,149 @@ class World:
         )
 
     async def take(self, _settings: ConnectionSettings) -> None:
-        self.passed.append("budget")
-        if self.waits:
-            await self.waits.wait()
+        self.calls.append("budget")
+        if self.rate_limit_gate:
+            await self.rate_limit_gate.wait()
 
     def is_open(self, _settings: ConnectionSettings) -> bool:
         return self.opened
 
     @asynccontextmanager
     async def session(self, _settings: ConnectionSettings) -> AsyncIterator[Session]:
-        self.passed.append("session")
-        if self.login:
-            raise self.login()
+        self.calls.append("session")
+        if self.login_error:
+            raise self.login_error()
         yield cast("Session", SimpleNamespace(connection=self))
 
     async def execute(self, statement: Sql, _tag: str | None, limit: timedelta | None) -> StatementResult:
         self.limit = limit
-        self.passed.append(statement.text)
-        self.clock.now += self.takes
-        if self.ends and (error := self.ends.pop(0)):
+        self.calls.append(statement.text)
+        self.clock.now += self.duration
+        if self.outcomes and (error := self.outcomes.pop(0)):
             raise error
         return StatementResult((), None)
 
     def require(self) -> None:
-        self.passed.append("require")
+        self.calls.append("require")
 
     async def write(self) -> None:
-        await self.traffic.send(SETTINGS, WRITE, None, precondition=self.require)
+        await self.executor.send(SETTINGS, WRITE, None, precondition=self.require)
 
     async def read(self) -> None:
-        await self.traffic.read(SETTINGS, ASK, None)
+        await self.executor.read(SETTINGS, READ, None)
 
-    async def fail(self) -> None:
+    async def open_circuit(self) -> None:
         """Open the circuit breaker."""
-        self.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
+        self.login_error = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
         for _ in range(FAILURE_THRESHOLD):
             with suppress(Unreachable):
                 await self.write()
-        self.login = None
-        self.passed.clear()
+        self.login_error = None
+        self.calls.clear()
 
     def state(self) -> BreakerState:
         return self.breakers.get(SETTINGS).state
 
     @property
     def sent(self) -> int:
-        return sum(each in (ASK.text, WRITE.text) for each in self.passed)
+        return sum(each in (READ.text, WRITE.text) for each in self.calls)
 
 
 @pytest.fixture
-def world() -> World:
-    return World()
+def harness() -> ExecutorHarness:
+    return ExecutorHarness()
 
 
-async def test_precondition_is_checked_last_before_sending(world: World) -> None:
-    await world.write()
-    assert world.passed == ["budget", "session", "require", WRITE.text]
+async def test_precondition_is_checked_last_before_sending(harness: ExecutorHarness) -> None:
+    await harness.write()
+    assert harness.calls == ["budget", "session", "require", WRITE.text]
 
 
-async def test_fence_is_checked_before_each_read_attempt(world: World) -> None:
-    pool, pauses = cast("SessionPool", world), Backoff(initial=0.0, maximum=0.0)
-    traffic = Executor(pool, "test", breakers=world.breakers, rate_limiter=world, fence=world.require, backoff=pauses)
-    world.ends = [SnowflakeError("the session has ended", error_class=ErrorClass.SESSION)]
-    await traffic.read(SETTINGS, ASK, None)
-    assert world.passed == ["budget", "session", "require", ASK.text] * 2
+async def test_fence_is_checked_before_each_read_attempt(harness: ExecutorHarness) -> None:
+    pool, backoff = cast("SessionPool", harness), Backoff(initial=0.0, maximum=0.0)
+    executor = Executor(
+        pool, "test", breakers=harness.breakers, rate_limiter=harness, fence=harness.require, backoff=backoff
+    )
+    harness.outcomes = [SnowflakeError("the session has ended", error_class=ErrorClass.SESSION)]
+    await executor.read(SETTINGS, READ, None)
+    assert harness.calls == ["budget", "session", "require", READ.text] * 2
 
 
-async def test_session_is_opened_before_rate_limit_token_is_taken(world: World) -> None:
+async def test_session_is_opened_before_rate_limit_token_is_taken(harness: ExecutorHarness) -> None:
     """Otherwise, all statements that waited for the login would be sent in one burst."""
-    world.opened = False
-    await world.write()
-    assert world.passed == ["session", "budget", "session", "require", WRITE.text]
+    harness.opened = False
+    await harness.write()
+    assert harness.calls == ["session", "budget", "session", "require", WRITE.text]
 
 
-async def test_open_circuit_takes_no_token_and_attempts_no_login(world: World) -> None:
-    await world.fail()
+async def test_open_circuit_takes_no_token_and_attempts_no_login(harness: ExecutorHarness) -> None:
+    await harness.open_circuit()
     with pytest.raises(CircuitOpen):
-        await world.write()
-    assert world.passed == []
+        await harness.write()
+    assert harness.calls == []
 
 
-async def test_read_that_opens_circuit_raises_circuit_open(world: World) -> None:
-    world.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
+async def test_read_that_opens_circuit_raises_circuit_open(harness: ExecutorHarness) -> None:
+    harness.login_error = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
     for _ in range(FAILURE_THRESHOLD - 1):
         with pytest.raises(Unreachable):
-            await world.read()
+            await harness.read()
     with pytest.raises(CircuitOpen, match="no log-in"):
-        await world.read()
-    world.clock.now += INITIAL_OPEN_SECONDS
+        await harness.read()
+    harness.clock.now += INITIAL_OPEN_SECONDS
     with pytest.raises(CircuitOpen, match="no log-in"):
-        await world.read()
-    assert world.sent == 0
+        await harness.read()
+    assert harness.sent == 0
 
 
-async def test_circuit_that_opens_during_rate_limit_wait_stops_statement(world: World) -> None:
-    world.waits = asyncio.Event()
-    waiting = asyncio.create_task(world.write())
+async def test_circuit_that_opens_during_rate_limit_wait_stops_statement(harness: ExecutorHarness) -> None:
+    harness.rate_limit_gate = asyncio.Event()
+    waiting = asyncio.create_task(harness.write())
     await asyncio.sleep(0)
-    world.waits.set()
-    await world.fail()
+    harness.rate_limit_gate.set()
+    await harness.open_circuit()
     with pytest.raises(CircuitOpen):
         await waiting
-    assert world.sent == 0
+    assert harness.sent == 0
 
 
-async def test_probe_that_is_not_sent_allows_next_probe(world: World) -> None:
-    await world.fail()
-    world.clock.now += INITIAL_OPEN_SECONDS
+async def test_probe_that_is_not_sent_allows_next_probe(harness: ExecutorHarness) -> None:
+    await harness.open_circuit()
+    harness.clock.now += INITIAL_OPEN_SECONDS
 
-    def refuse() -> None:
+    def deny() -> None:
         raise ZeroDivisionError
 
     with pytest.raises(ZeroDivisionError):
-        await world.traffic.send(SETTINGS, WRITE, None, precondition=refuse)
-    assert world.state() is BreakerState.HALF_OPEN
-    await world.write()
-    assert world.state() is BreakerState.CLOSED
+        await harness.executor.send(SETTINGS, WRITE, None, precondition=deny)
+    assert harness.state() is BreakerState.HALF_OPEN
+    await harness.write()
+    assert harness.state() is BreakerState.CLOSED
 
 
-async def test_statement_waiting_for_rate_limit_is_not_a_probe(world: World) -> None:
-    await world.fail()
-    world.clock.now += INITIAL_OPEN_SECONDS
-    world.waits = asyncio.Event()
-    waiting = asyncio.create_task(world.write())
+async def test_statement_waiting_for_rate_limit_is_not_a_probe(harness: ExecutorHarness) -> None:
+    await harness.open_circuit()
+    harness.clock.now += INITIAL_OPEN_SECONDS
+    harness.rate_limit_gate = asyncio.Event()
+    waiting = asyncio.create_task(harness.write())
     await asyncio.sleep(0)
-    world.breakers.get(SETTINGS).check()
+    harness.breakers.get(SETTINGS).check()
     waiting.cancel()
 
 
-async def test_write_is_never_sent_twice(world: World) -> None:
-    for error in (lost(), SnowflakeError("e", number=390112), OutcomeUnknown("i", number=603)):
-        world.passed.clear()
-        world.ends = [error]
+async def test_write_is_never_sent_twice(harness: ExecutorHarness) -> None:
+    for error in (lost_response(), SnowflakeError("e", number=390112), OutcomeUnknown("i", number=603)):
+        harness.calls.clear()
+        harness.outcomes = [error]
         with pytest.raises(SnowflakeError):
-            await world.write()
-        assert world.sent == 1
+            await harness.write()
+        assert harness.sent == 1
 
 
 @pytest.mark.parametrize(
     ("error", "sent"),
     [
-        (lost, MAX_READ_ATTEMPTS),
+        (lost_response, MAX_READ_ATTEMPTS),
         (lambda: OutcomeUnknown("i", number=603), MAX_READ_ATTEMPTS),
         (lambda: SnowflakeError("e", number=390112), MAX_READ_ATTEMPTS),
         (lambda: SnowflakeError("s", number=1003), 1),
@@ -215,41 +217,41 @@ async def test_write_is_never_sent_twice(world: World) -> None:
     ids=["no answer", "internal error", "session ended", "wrong SQL", "throttled", "unknown"],
 )
 async def test_read_is_retried_only_for_transient_errors(
-    world: World, error: Callable[[], SnowflakeError], sent: int
+    harness: ExecutorHarness, error: Callable[[], SnowflakeError], sent: int
 ) -> None:
-    world.ends = [error() for _ in range(10)]
+    harness.outcomes = [error() for _ in range(10)]
     with pytest.raises(SnowflakeError):
-        await world.read()
-    assert world.sent == sent
-    assert world.passed.count("budget") == sent
-    world.ends = [error()]
-    world.passed.clear()
+        await harness.read()
+    assert harness.sent == sent
+    assert harness.calls.count("budget") == sent
+    harness.outcomes = [error()]
+    harness.calls.clear()
     with suppress(SnowflakeError):
-        await world.read()
-    assert world.sent == min(2, sent)
+        await harness.read()
+    assert harness.sent == min(2, sent)
 
 
-async def test_slow_read_is_not_retried(world: World) -> None:
-    world.ends, world.takes = [lost()], READ_RETRY_WINDOW_SECONDS + 1
+async def test_slow_read_is_not_retried(harness: ExecutorHarness) -> None:
+    harness.outcomes, harness.duration = [lost_response()], READ_RETRY_WINDOW_SECONDS + 1
     with pytest.raises(OutcomeUnknown):
-        await world.read()
-    assert world.sent == 1
+        await harness.read()
+    assert harness.sent == 1
 
 
 async def test_slow_read_is_retried_if_session_expired(
-    world: World,
+    harness: ExecutorHarness,
 ) -> None:
-    world.ends, world.takes = [SnowflakeError("e", number=390112)], READ_RETRY_WINDOW_SECONDS + 1
-    await world.read()
-    assert world.sent == 2
+    harness.outcomes, harness.duration = [SnowflakeError("e", number=390112)], READ_RETRY_WINDOW_SECONDS + 1
+    await harness.read()
+    assert harness.sent == 2
 
 
 @pytest.mark.parametrize(
     "login",
     [lambda: Unreachable("r", error_class=ErrorClass.TRANSIENT), lambda: CredentialsRefused("c", number=390100)],
 )
-async def test_login_is_not_retried(world: World, login: Callable[[], SnowflakeError]) -> None:
-    world.login = login
+async def test_login_is_not_retried(harness: ExecutorHarness, login: Callable[[], SnowflakeError]) -> None:
+    harness.login_error = login
     with pytest.raises(type(login())):
-        await world.read()
-    assert world.passed.count("session") == 1
+        await harness.read()
+    assert harness.calls.count("session") == 1

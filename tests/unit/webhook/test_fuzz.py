@@ -17,7 +17,7 @@ import pytest
 from freehold.claim_store import ClaimStore
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.resolve import live_getter
-from freehold_devstack.pki import Authority
+from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.certificates import WebhookCertificate
 from freehold_webhook.review import MAX_MESSAGE_BYTES
@@ -27,7 +27,7 @@ from tests.harness.memory import MemoryKube
 
 CASES = int(os.environ.get("FUZZ_CASES", "2000"))
 SEED = os.environ.get("FUZZ_SEED", "0")
-PATIENCE = 30.0
+TIMEOUT_SECONDS = 30.0
 """Seconds to wait for a response. This is generous enough for a busy machine, so a timeout means a hang."""
 
 IN_SCHEMA = {"databaseName": "D", "schemaRef": {"name": "s", "namespace": "n"}, "name": "X"}
@@ -46,7 +46,7 @@ SPECS: dict[str, dict[str, Any]] = {
     "Ownership": {"tableName": '"d"."s".T', "roleName": "R"},
     "PolicyAttachment": {"policyName": "P", "userName": "U"},
 }
-TEXTS = (
+STRINGS = (
     "", "\0", "a\0b", "\x1b[2J", "\ufffe", "\u202e", "\U0001f600" * 300, '"', "''", ";--", "a.b.c", "*", "é" * 256,
     "x" * 5_000, "\r\nHTTP/1.1 200 OK", "../..", "CREATE", "DELETE", "admission.k8s.io/v1beta1", "freehold.dev",
     "ProviderConfig", "'", "$$", "/*", "val COMMENT = 'x'", "(" * 2_000, "MAP(" * 60,
@@ -90,12 +90,12 @@ def request(rng: random.Random) -> dict[str, Any]:
     }
 
 
-def places(tree: Any) -> Iterator[tuple[Any, Any]]:
+def nodes(tree: Any) -> Iterator[tuple[Any, Any]]:
     """Yield (container, key or index) for every node of a tree."""
     keys = tree if isinstance(tree, dict) else range(len(tree)) if isinstance(tree, list) else ()
     for key in keys:
         yield tree, key
-        yield from places(tree[key])
+        yield from nodes(tree[key])
 
 
 def junk(rng: random.Random) -> Any:
@@ -104,7 +104,7 @@ def junk(rng: random.Random) -> Any:
     for _ in range(rng.choice([1, 3, 40])):
         nested = [nested] if rng.random() < 0.5 else {"x": nested}
     numbers = (0, -1, 1.5, 2**63, True, False, None)
-    return rng.choice([rng.choice(TEXTS), rng.choice(TEXTS), rng.choice(numbers), [], {}, nested])
+    return rng.choice([rng.choice(STRINGS), rng.choice(STRINGS), rng.choice(numbers), [], {}, nested])
 
 
 def replace(rng: random.Random, container: Any, key: Any) -> None:
@@ -118,7 +118,7 @@ def remove(_rng: random.Random, container: Any, key: Any) -> None:
 def add(rng: random.Random, container: Any, key: Any) -> None:
     """Insert an unknown field, a misplaced known field or a list item."""
     if isinstance(container, dict):
-        container[rng.choice(["name", "spec", "deletionTimestamp", "paused", "useRole", *TEXTS])] = junk(rng)
+        container[rng.choice(["name", "spec", "deletionTimestamp", "paused", "useRole", *STRINGS])] = junk(rng)
     else:
         container.insert(key, junk(rng))
 
@@ -129,16 +129,16 @@ def enlarge(rng: random.Random, container: Any, key: Any) -> None:
     container[key] = "x" * size if rng.random() < 0.5 else {f"field{i}": i for i in range(size // 20)}
 
 
-CHANGES: tuple[Callable[[random.Random, Any, Any], None], ...] = (replace, replace, replace, remove, add)
+MUTATIONS: tuple[Callable[[random.Random, Any, Any], None], ...] = (replace, replace, replace, remove, add)
 
 
 def body(rng: random.Random) -> bytes:
     """Return a request body with random mutations of its tree or its bytes, or with none."""
     tree = request(rng)
-    changes = [rng.choice(CHANGES) for _ in range(rng.choice([0, 1, 1, 2, 5]))]
+    changes = [rng.choice(MUTATIONS) for _ in range(rng.choice([0, 1, 1, 2, 5]))]
     for change in (*changes, enlarge) if rng.random() < 0.01 else changes:
-        if found := list(places(tree)):
-            change(rng, *rng.choice(found))
+        if candidates := list(nodes(tree)):
+            change(rng, *rng.choice(candidates))
     sent = bytearray(orjson.dumps(tree))
     if rng.random() < 0.2:
         for _ in range(rng.randint(1, 3)):
@@ -152,12 +152,12 @@ def check(status: int, text: bytes, sent: bytes) -> None:
     if status == 400:
         return
     assert status == 200
-    answer = orjson.loads(text)
-    assert (answer["apiVersion"], answer["kind"]) == ("admission.k8s.io/v1", "AdmissionReview")
-    response = answer["response"]
+    review = orjson.loads(text)
+    assert (review["apiVersion"], review["kind"]) == ("admission.k8s.io/v1", "AdmissionReview")
+    response = review["response"]
     assert response["uid"] == orjson.loads(sent)["request"]["uid"]
-    said = [*response.get("warnings", ()), *([] if response["allowed"] else [response["status"]["message"]])]
-    for each in said:
+    messages = [*response.get("warnings", ()), *([] if response["allowed"] else [response["status"]["message"]])]
+    for each in messages:
         assert each.isprintable()
         assert 0 < len(each.encode()) <= MAX_MESSAGE_BYTES
         assert "internal error" not in each
@@ -176,7 +176,7 @@ def kube() -> MemoryKube:
 
 @pytest.mark.usefixtures("all_kinds")
 async def test_every_request_gets_review_or_bad_request(kube: MemoryKube, tmp_path: Path) -> None:
-    authority = Authority()
+    authority = LocalCA()
     authority.issue("webhook", names=["127.0.0.1"]).write(tmp_path, "tls")
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
     server = AdmissionServer(
@@ -190,7 +190,7 @@ async def test_every_request_gets_review_or_bad_request(kube: MemoryKube, tmp_pa
         for case in range(CASES):
             sent = body(random.Random(f"{SEED}/{case}"))  # noqa: S311  # reproducible seed
             try:
-                timeout = aiohttp.ClientTimeout(PATIENCE)
+                timeout = aiohttp.ClientTimeout(TIMEOUT_SECONDS)
                 async with client.post(
                     f"https://127.0.0.1:{port}/validate", data=io.BytesIO(sent), timeout=timeout
                 ) as response:

@@ -32,10 +32,10 @@ from tests.harness.memory import MemoryKube
 
 pytestmark = pytest.mark.usefixtures("all_kinds")
 
-AT: dict[str, Any] = {"databaseName": "D", "schemaName": "S"}
+IN_SCHEMA: dict[str, Any] = {"databaseName": "D", "schemaName": "S"}
 
 
-class World:
+class IdentityEnv:
     """Admission with a Schema platform/s and a verified ProviderConfig that allows all namespaces."""
 
     def __init__(self) -> None:
@@ -55,11 +55,13 @@ class World:
         provider = {"providerRef": {"name": "default", "namespace": "platform"}}
         body = {**provider, **spec}
 
-        def resource(of: dict[str, Any]) -> Object:
+        def resource(resource_spec: dict[str, Any]) -> Object:
             metadata = {"name": "x", "namespace": namespace, "uid": namespace}
-            return Object({"apiVersion": path.api_version, "kind": kind.name, "metadata": metadata, "spec": of})
+            return Object(
+                {"apiVersion": path.api_version, "kind": kind.name, "metadata": metadata, "spec": resource_spec}
+            )
 
-        verdict = await self.admission.review(
+        result = await self.admission.review(
             AdmissionRequest(
                 uid="7",
                 operation="CREATE" if old is None else "UPDATE",
@@ -73,9 +75,9 @@ class World:
                 old=None if old is None else resource({**provider, **old}),
             )
         )
-        if verdict.outcome is Outcome.ALLOWED and not dry_run:
+        if result.outcome is Outcome.ALLOWED and not dry_run:
             self.kube.put(path, "x", namespace, spec=body)
-        return verdict
+        return result
 
     @property
     def claims(self) -> dict[str, str]:
@@ -86,101 +88,105 @@ class World:
 
 
 @pytest.fixture
-def world() -> World:
-    return World()
+def env() -> IdentityEnv:
+    return IdentityEnv()
 
 
-async def test_a_view_cannot_have_the_name_of_a_table(world: World) -> None:
-    assert (await world.apply(TABLE, "a", name="X", **AT)).outcome is Outcome.ALLOWED
-    assert (await world.apply(VIEW, "b", name="X", **AT)).outcome is Outcome.DENIED
+async def test_a_view_cannot_have_the_name_of_a_table(env: IdentityEnv) -> None:
+    assert (await env.apply(TABLE, "a", name="X", **IN_SCHEMA)).outcome is Outcome.ALLOWED
+    assert (await env.apply(VIEW, "b", name="X", **IN_SCHEMA)).outcome is Outcome.DENIED
 
 
-async def test_overloads_are_claimed_by_normalized_signature(world: World) -> None:
+async def test_overloads_are_claimed_by_normalized_signature(env: IdentityEnv) -> None:
     async def function(namespace: str, type_: str) -> Outcome:
         arguments = [{"name": "N", "type": type_}]
-        return (await world.apply(FUNCTION, namespace, name="F", arguments=arguments, **AT)).outcome
+        return (await env.apply(FUNCTION, namespace, name="F", arguments=arguments, **IN_SCHEMA)).outcome
 
     assert await function("a", "INT") is Outcome.ALLOWED
     assert await function("b", "TEXT") is Outcome.ALLOWED
     assert await function("c", "NUMBER(10,2)") is Outcome.DENIED
     assert await function("c", "VARCHAR(10)") is Outcome.DENIED
-    assert world.claims == {'"D"."S"."F"(NUMBER)': "a", '"D"."S"."F"(VARCHAR)': "b"}
+    assert env.claims == {'"D"."S"."F"(NUMBER)': "a", '"D"."S"."F"(VARCHAR)': "b"}
 
 
-async def test_ambiguous_data_type_is_denied_with_alternative(world: World) -> None:
-    verdict = await world.apply(FUNCTION, "a", name="F", arguments=[{"name": "N", "type": "TIMESTAMP"}], **AT)
-    assert verdict.outcome is Outcome.DENIED
-    assert "TIMESTAMP_NTZ" in verdict.message
+async def test_ambiguous_data_type_is_denied_with_alternative(env: IdentityEnv) -> None:
+    result = await env.apply(FUNCTION, "a", name="F", arguments=[{"name": "N", "type": "TIMESTAMP"}], **IN_SCHEMA)
+    assert result.outcome is Outcome.DENIED
+    assert "TIMESTAMP_NTZ" in result.message
 
 
 @pytest.mark.parametrize(
-    ("kind", "spec", "fault"),
+    ("kind", "spec", "message"),
     [
-        (TASK, {"name": "T", "schedule": "1 DAY", **AT}, "spec.schedule: '1 DAY' is no schedule"),
-        (TASK, {"name": "T", "after": ["D.S.ROOT", "a..b"], **AT}, "spec.after[1]: not a dotted name: 'a..b'"),
+        (TASK, {"name": "T", "schedule": "1 DAY", **IN_SCHEMA}, "spec.schedule: '1 DAY' is no schedule"),
+        (TASK, {"name": "T", "after": ["D.S.ROOT", "a..b"], **IN_SCHEMA}, "spec.after[1]: not a dotted name: 'a..b'"),
         (
             GRANT,
             {"privileges": ["SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"},
             "spec.privileges[0]: SELECT can't be granted on SCHEMA",
         ),
-        (MASKING_POLICY, {"name": "P", "body": "val; DROP TABLE t", **AT}, "spec.body: ; in line 1 ends an expression"),
         (
             MASKING_POLICY,
-            {"name": "P", "body": "val EXEMPT_OTHER_POLICIES = TRUE", **AT},
+            {"name": "P", "body": "val; DROP TABLE t", **IN_SCHEMA},
+            "spec.body: ; in line 1 ends an expression",
+        ),
+        (
+            MASKING_POLICY,
+            {"name": "P", "body": "val EXEMPT_OTHER_POLICIES = TRUE", **IN_SCHEMA},
             "spec.body: EXEMPT_OTHER_POLICIES = in line 1 isn't part of an expression",
         ),
     ],
 )
 async def test_invalid_spec_is_denied_even_without_provider(
-    world: World, kind: Kind, spec: dict[str, Any], fault: str
+    env: IdentityEnv, kind: Kind, spec: dict[str, Any], message: str
 ) -> None:
-    world.kube.remove(PROVIDER_CONFIG.path, "default", "platform")
-    verdict = await world.apply(kind, "a", **spec)
-    assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
-    assert fault in verdict.message
+    env.kube.remove(PROVIDER_CONFIG.path, "default", "platform")
+    result = await env.apply(kind, "a", **spec)
+    assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
+    assert message in result.message
 
 
 async def test_unsafe_sql_in_strings_and_comments_is_allowed(
-    world: World,
+    env: IdentityEnv,
 ) -> None:
     body = "CASE WHEN CURRENT_ROLE() = 'DROP TABLE t; --' THEN val ELSE $$;$$ END -- GRANT ;"
-    assert (await world.apply(MASKING_POLICY, "a", name="P", body=body, **AT)).outcome is Outcome.ALLOWED
+    assert (await env.apply(MASKING_POLICY, "a", name="P", body=body, **IN_SCHEMA)).outcome is Outcome.ALLOWED
 
 
-async def test_unknown_privilege_warns(world: World) -> None:
+async def test_unknown_privilege_warns(env: IdentityEnv) -> None:
     reference = {"name": "s", "namespace": "platform"}
-    verdict = await world.apply(GRANT, "a", privileges=["SELEKT"], schemaRef=reference, tableName="T", roleName="R")
-    assert verdict.outcome is Outcome.ALLOWED
-    assert any("SELEKT on TABLE" in warning for warning in verdict.warnings)
+    result = await env.apply(GRANT, "a", privileges=["SELEKT"], schemaRef=reference, tableName="T", roleName="R")
+    assert result.outcome is Outcome.ALLOWED
+    assert any("SELEKT on TABLE" in warning for warning in result.warnings)
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
-async def test_grant_acquires_all_claims_or_none(world: World, *, dry_run: bool) -> None:
+async def test_grant_acquires_all_claims_or_none(env: IdentityEnv, *, dry_run: bool) -> None:
     async def grant(namespace: str, *privileges: str, dry_run: bool = False) -> AdmissionResult:
         reference = {"name": "s", "namespace": "platform"}
-        return await world.apply(
+        return await env.apply(
             GRANT, namespace, dry_run=dry_run, privileges=privileges, schemaRef=reference, tableName="T", roleName="R"
         )
 
     assert (await grant("a", "SELECT")).outcome is Outcome.ALLOWED
-    verdict = await grant("b", "DELETE", "INSERT", "SELECT", "UPDATE", dry_run=dry_run)
-    assert verdict.outcome is Outcome.DENIED
-    assert 'SELECT ON TABLE "D"."S"."T" TO ROLE "R"' in verdict.message
-    assert world.claims == {'SELECT ON TABLE "D"."S"."T" TO ROLE "R"': "a"}
+    result = await grant("b", "DELETE", "INSERT", "SELECT", "UPDATE", dry_run=dry_run)
+    assert result.outcome is Outcome.DENIED
+    assert 'SELECT ON TABLE "D"."S"."T" TO ROLE "R"' in result.message
+    assert env.claims == {'SELECT ON TABLE "D"."S"."T" TO ROLE "R"': "a"}
     assert (await grant("c", "DELETE", "INSERT")).outcome is Outcome.ALLOWED
 
 
-async def test_target_has_only_one_policy_attachment(world: World) -> None:
-    assert (await world.apply(POLICY_ATTACHMENT, "a", policyName="P")).outcome is Outcome.ALLOWED
-    assert (await world.apply(POLICY_ATTACHMENT, "b", policyName="Q")).outcome is Outcome.DENIED
-    assert (await world.apply(POLICY_ATTACHMENT, "b", policyName="Q", userName="U")).outcome is Outcome.ALLOWED
+async def test_target_has_only_one_policy_attachment(env: IdentityEnv) -> None:
+    assert (await env.apply(POLICY_ATTACHMENT, "a", policyName="P")).outcome is Outcome.ALLOWED
+    assert (await env.apply(POLICY_ATTACHMENT, "b", policyName="Q")).outcome is Outcome.DENIED
+    assert (await env.apply(POLICY_ATTACHMENT, "b", policyName="Q", userName="U")).outcome is Outcome.ALLOWED
 
 
-async def test_privileged_role_cannot_be_assigned(world: World) -> None:
-    verdict = await world.apply(ROLE_ASSIGNMENT, "a", roleName="ACCOUNTADMIN", userName="U")
-    assert verdict.outcome is Outcome.DENIED
-    assert 'privileged role "ACCOUNTADMIN"' in verdict.message
-    assert world.claims == {}
+async def test_privileged_role_cannot_be_assigned(env: IdentityEnv) -> None:
+    result = await env.apply(ROLE_ASSIGNMENT, "a", roleName="ACCOUNTADMIN", userName="U")
+    assert result.outcome is Outcome.DENIED
+    assert 'privileged role "ACCOUNTADMIN"' in result.message
+    assert env.claims == {}
 
 
 ON_ACCOUNT = {"onAccount": True, "privileges": ["MANAGE GRANTS"]}
@@ -209,50 +215,48 @@ ON_ACCOUNT = {"onAccount": True, "privileges": ["MANAGE GRANTS"]}
     ],
 )
 async def test_privileged_role_is_denied_in_every_form(
-    world: World, kind: str, spec: dict[str, Any], denied: bool
+    env: IdentityEnv, kind: str, spec: dict[str, Any], denied: bool
 ) -> None:
     """An AccountRole with such a name can exist if it predates the CRD rules or if they were removed."""
-    world.kube.put(KINDS["AccountRole"].resource.path, "admin", "platform", spec={"name": "ACCOUNTADMIN"})
-    provider = world.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
+    env.kube.put(KINDS["AccountRole"].resource.path, "admin", "platform", spec={"name": "ACCOUNTADMIN"})
+    provider = env.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
     provider["spec"]["allowedRoles"] = ["*"]
-    verdict = await world.apply(KINDS[kind], "a", **spec)
-    assert verdict.outcome is (Outcome.DENIED if denied else Outcome.ALLOWED)
-    assert (verdict.cause == "PrivilegedRoleNotAllowed") is denied
-    assert bool(world.claims) is not denied
+    result = await env.apply(KINDS[kind], "a", **spec)
+    assert result.outcome is (Outcome.DENIED if denied else Outcome.ALLOWED)
+    assert (result.cause == "PrivilegedRoleNotAllowed") is denied
+    assert bool(env.claims) is not denied
 
 
-async def test_resource_with_invalid_identity_can_be_updated_and_corrected(world: World) -> None:
-    unnamed: dict[str, Any] = {"tableName": "a..b", "roleName": "R"}
-    assert (await world.apply(OWNERSHIP, "a", **unnamed)).cause == Cause.INVALID
-    changed = await world.apply(
-        OWNERSHIP, "a", old=unnamed, **unnamed, managementPolicies={"driftPolicy": "detect-only"}
-    )
+async def test_resource_with_invalid_identity_can_be_updated_and_corrected(env: IdentityEnv) -> None:
+    invalid: dict[str, Any] = {"tableName": "a..b", "roleName": "R"}
+    assert (await env.apply(OWNERSHIP, "a", **invalid)).cause == Cause.INVALID
+    changed = await env.apply(OWNERSHIP, "a", old=invalid, **invalid, managementPolicies={"driftPolicy": "detect-only"})
     assert changed.outcome is Outcome.ALLOWED
     assert changed.warnings == ("not a dotted name: 'a..b'",)
-    assert (await world.apply(OWNERSHIP, "a", old=unnamed, tableName="a.", roleName="R")).cause == Cause.INVALID
-    mended = await world.apply(OWNERSHIP, "a", old=unnamed, tableName="a.b.c", roleName="R")
-    assert mended.outcome is Outcome.ALLOWED
-    assert world.claims == {'OWNERSHIP ON TABLE "A"."B"."C"': "a"}
+    assert (await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.", roleName="R")).cause == Cause.INVALID
+    corrected = await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.b.c", roleName="R")
+    assert corrected.outcome is Outcome.ALLOWED
+    assert env.claims == {'OWNERSHIP ON TABLE "A"."B"."C"': "a"}
 
 
-async def test_only_transfer_target_is_admitted(world: World) -> None:
-    await world.apply(TABLE, "a", name="X", **AT)
-    holder = world.kube.objects[TABLE.resource.path.plural, "a", "x"]
+async def test_only_transfer_target_is_admitted(env: IdentityEnv) -> None:
+    await env.apply(TABLE, "a", name="X", **IN_SCHEMA)
+    holder = env.kube.objects[TABLE.resource.path.plural, "a", "x"]
     holder["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "b/x"}
-    assert (await world.apply(TABLE, "c", name="X", **AT)).outcome is Outcome.DENIED
-    heir = await world.apply(TABLE, "b", name="X", **AT)
-    assert heir.outcome is Outcome.ALLOWED
-    assert any("comes over from a Table in another namespace" in warning for warning in heir.warnings)
-    assert world.claims == {'"D"."S"."X"': "a"}
+    assert (await env.apply(TABLE, "c", name="X", **IN_SCHEMA)).outcome is Outcome.DENIED
+    target = await env.apply(TABLE, "b", name="X", **IN_SCHEMA)
+    assert target.outcome is Outcome.ALLOWED
+    assert any("comes over from a Table in another namespace" in warning for warning in target.warnings)
+    assert env.claims == {'"D"."S"."X"': "a"}
 
 
 @pytest.mark.parametrize("schema", ["s", "absent"])
-async def test_forbidden_reference_does_not_reveal_existence(world: World, schema: str) -> None:
-    config = world.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
+async def test_forbidden_reference_does_not_reveal_existence(env: IdentityEnv, schema: str) -> None:
+    config = env.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
     config["spec"]["allowedRefNamespaces"] = ["shared"]
     reference = {"name": schema, "namespace": "platform"}
-    verdict = await world.apply(GRANT, "a", privileges=["USAGE"], schemaRef=reference, roleName="R")
-    assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, "RefNamespaceNotAllowed")
-    assert "spec.schemaRef" in verdict.message
-    assert "exist" not in verdict.message
-    assert world.claims == {}
+    result = await env.apply(GRANT, "a", privileges=["USAGE"], schemaRef=reference, roleName="R")
+    assert (result.outcome, result.cause) == (Outcome.DENIED, "RefNamespaceNotAllowed")
+    assert "spec.schemaRef" in result.message
+    assert "exist" not in result.message
+    assert env.claims == {}

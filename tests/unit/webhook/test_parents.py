@@ -34,19 +34,19 @@ async def test_trimmed_objects_resolve_like_full_objects() -> None:
     ):
         kube.put(path, name, "n", metadata=bulk, spec={**names, **bulky}, status={"showOutput": {}})
 
-    async def copies(path: ResourceType, namespace: str, name: str) -> Object | None:
-        found = await live_getter(kube)(path, namespace, name)
-        assert found is not None
-        kept = trim_parent(found, identity_fields(KINDS[path.kind]) if path.kind in KINDS else None)
-        assert not kept.spec.keys() & bulky.keys()
-        assert kept.metadata.keys() == {"name", "namespace", "resourceVersion"}
-        assert kept.status.keys() <= {"account"}
-        return kept
+    async def read_trimmed(path: ResourceType, namespace: str, name: str) -> Object | None:
+        result = await live_getter(kube)(path, namespace, name)
+        assert result is not None
+        trimmed = trim_parent(result, identity_fields(KINDS[path.kind]) if path.kind in KINDS else None)
+        assert not trimmed.spec.keys() & bulky.keys()
+        assert trimmed.metadata.keys() == {"name", "namespace", "resourceVersion"}
+        assert trimmed.status.keys() <= {"account"}
+        return trimmed
 
     table = TABLE.spec.model_validate(
         {"name": "T", "schemaRef": {"name": "s"}, "columns": [{"name": "C", "type": "DATE"}]}
     )
-    found = await resolve(TABLE, "n", table, copies)
-    assert isinstance(found, Resolved)
-    assert found.parts == ("D", "S", "T")
-    assert found == await resolve(TABLE, "n", table, live_getter(kube))
+    result = await resolve(TABLE, "n", table, read_trimmed)
+    assert isinstance(result, Resolved)
+    assert result.parts == ("D", "S", "T")
+    assert result == await resolve(TABLE, "n", table, live_getter(kube))

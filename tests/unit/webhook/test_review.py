@@ -21,7 +21,7 @@ from freehold_webhook.review import (
 )
 
 
-def review(**request: Any) -> bytes:
+def review_body(**request: Any) -> bytes:
     return orjson.dumps(
         {
             "apiVersion": "admission.k8s.io/v1",
@@ -40,8 +40,8 @@ def review(**request: Any) -> bytes:
     )
 
 
-def answered(verdict: AdmissionResult, *, strict: bool = False) -> dict[str, Any]:
-    body = orjson.loads(build_response(parse_review(review()), verdict, strict=strict))
+def response_for(result: AdmissionResult, *, strict: bool = False) -> dict[str, Any]:
+    body = orjson.loads(build_response(parse_review(review_body()), result, strict=strict))
     assert (body["apiVersion"], body["kind"]) == ("admission.k8s.io/v1", "AdmissionReview")
     response: dict[str, Any] = body["response"]
     assert response["uid"] == "7"
@@ -49,7 +49,7 @@ def answered(verdict: AdmissionResult, *, strict: bool = False) -> dict[str, Any
 
 
 def test_request_is_parsed() -> None:
-    request = parse_review(review(dryRun=True))
+    request = parse_review(review_body(dryRun=True))
     assert isinstance(request, AdmissionRequest)
     assert request.object is not None
     assert (request.operation, request.kind, request.namespace, request.object.name) == (
@@ -71,19 +71,19 @@ def test_request_is_parsed() -> None:
         b"{}",
         orjson.dumps({"apiVersion": "admission.k8s.io/v1beta1", "kind": "AdmissionReview", "request": {}}),
         orjson.dumps({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview"}),
-        review(object="no object"),
-        review(kind="Database"),
-        review(kind={"group": 1, "kind": "Database"}),
-        review(uid=7),
-        review(operation="PATCH"),
-        review(dryRun="no"),
-        review(userInfo=[]),
-        review(object=[]),
-        review(object={"metadata": []}),
-        review(object={"metadata": {"name": 1}}),
-        review(object={"metadata": {"name": "x"}, "spec": "text"}),
-        review(oldObject={"metadata": {"name": "x"}, "spec": [1]}),
-        review().replace(b"analytics", rb"\ud800"),
+        review_body(object="no object"),
+        review_body(kind="Database"),
+        review_body(kind={"group": 1, "kind": "Database"}),
+        review_body(uid=7),
+        review_body(operation="PATCH"),
+        review_body(dryRun="no"),
+        review_body(userInfo=[]),
+        review_body(object=[]),
+        review_body(object={"metadata": []}),
+        review_body(object={"metadata": {"name": 1}}),
+        review_body(object={"metadata": {"name": "x"}, "spec": "text"}),
+        review_body(oldObject={"metadata": {"name": "x"}, "spec": [1]}),
+        review_body().replace(b"analytics", rb"\ud800"),
     ],
 )
 def test_malformed_review_is_rejected(body: bytes) -> None:
@@ -92,7 +92,7 @@ def test_malformed_review_is_rejected(body: bytes) -> None:
 
 
 def test_allowed_response_includes_warnings() -> None:
-    assert answered(ALLOWED.with_warnings("mind\nthe gap")) == {
+    assert response_for(ALLOWED.with_warnings("mind\nthe gap")) == {
         "uid": "7",
         "allowed": True,
         "warnings": ["mind the gap"],
@@ -100,7 +100,7 @@ def test_allowed_response_includes_warnings() -> None:
 
 
 def test_denial_message_is_one_line() -> None:
-    assert answered(denied(Cause.CONFLICT, "no,\nnever")) == {
+    assert response_for(denied(Cause.CONFLICT, "no,\nnever")) == {
         "uid": "7",
         "allowed": False,
         "status": {"code": 403, "reason": "Forbidden", "message": "no, never"},
@@ -108,24 +108,24 @@ def test_denial_message_is_one_line() -> None:
 
 
 def test_message_is_escaped_and_truncated() -> None:
-    message = answered(denied(Cause.INVALID, "no\0\x1b[31m\n" + "x" * 10_000))["status"]["message"]
+    message = response_for(denied(Cause.INVALID, "no\0\x1b[31m\n" + "x" * 10_000))["status"]["message"]
     assert message.startswith("no\\x00\\x1b[31m xxx")
     assert len(message.encode()) <= MAX_MESSAGE_BYTES
 
 
 def test_undecided_is_allowed_with_warning() -> None:
-    response = answered(undecided(Cause.NO_ANSWER, "not checked"))
+    response = response_for(undecided(Cause.NO_ANSWER, "not checked"))
     assert response["allowed"] is True
     assert response["warnings"] == ["not checked. Freehold decides later: see the condition Ready"]
 
 
 def test_undecided_is_denied_in_strict_mode() -> None:
-    response = answered(undecided(Cause.NO_ANSWER, "not checked"), strict=True)
+    response = response_for(undecided(Cause.NO_ANSWER, "not checked"), strict=True)
     assert response["allowed"] is False
     assert response["status"]["message"].startswith("not checked. This installation denies what can't be checked")
 
 
 @pytest.mark.parametrize("strict", [False, True])
 def test_strict_mode_does_not_change_definite_results(*, strict: bool) -> None:
-    assert answered(ALLOWED, strict=strict)["allowed"] is True
-    assert answered(denied(Cause.CONFLICT, "no"), strict=strict)["allowed"] is False
+    assert response_for(ALLOWED, strict=strict)["allowed"] is True
+    assert response_for(denied(Cause.CONFLICT, "no"), strict=strict)["allowed"] is False

@@ -41,20 +41,20 @@ def replica(kube: MemoryKube, tmp_path: Path) -> SelfSignedCertificates:
     return SelfSignedCertificates(kube, CONFIGURATION, SECRET, tmp_path)
 
 
-async def stored(kube: MemoryKube) -> dict[str, bytes]:
+async def secret_data(kube: MemoryKube) -> dict[str, bytes]:
     secret = await kube.get(SECRETS, SECRET[1], SECRET[0])
     return {key: base64.b64decode(value) for key, value in (secret.raw.get("data") or {}).items()}
 
 
-async def change(kube: MemoryKube, **parts: bytes | None) -> None:
+async def update_secret(kube: MemoryKube, **parts: bytes | None) -> None:
     """Replace keys of the Secret. A value of None removes the key."""
-    data = {**await stored(kube), **parts}
+    data = {**await secret_data(kube), **parts}
     encoded = {key: base64.b64encode(value).decode() for key, value in data.items() if value is not None}
     secret = await kube.get(SECRETS, SECRET[1], SECRET[0])
     await kube.replace(SECRETS, {**secret.raw, "data": encoded})
 
 
-async def trusted(kube: MemoryKube, folder: Path) -> None:
+async def assert_trusted(kube: MemoryKube, folder: Path) -> None:
     configuration = await kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, CONFIGURATION)
     assert ca_bundle_error(configuration, WebhookCertificate(folder)) is None
 
@@ -63,7 +63,7 @@ async def test_certificate_is_created_and_trusted_by_every_webhook(
     kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path
 ) -> None:
     await replica.sync()
-    await trusted(kube, tmp_path)
+    await assert_trusted(kube, tmp_path)
     assert [verb for verb, *_ in kube.writes] == ["replace", "replace"]
     assert (tmp_path / LEAF_KEY).stat().st_mode & 0o777 == 0o600
 
@@ -93,16 +93,16 @@ async def test_loser_of_race_serves_certificate_of_winner(
     first = tmp_path / "first"
     first.mkdir()
     await SelfSignedCertificates(kube, CONFIGURATION, SECRET, first).sync()
-    winner = await stored(kube)
+    winner = await secret_data(kube)
     put_secret(kube)
 
     def overtake(verb: str, plural: str, _name: str) -> None:
         if (verb, plural) == ("replace", SECRETS.plural):
-            kube.before = lambda *_: None
+            kube.before_request = lambda *_: None
             encoded = {key: base64.b64encode(value).decode() for key, value in winner.items()}
             kube.put(SECRETS, SECRET[1], SECRET[0], data=encoded)
 
-    kube.before = overtake
+    kube.before_request = overtake
     with pytest.raises(Conflict):
         await replica.sync()
     assert not (tmp_path / LEAF).exists()
@@ -115,20 +115,20 @@ async def test_a_new_leaf_is_served_only_once_it_is_trusted(
 ) -> None:
     await replica.sync()
     old = (tmp_path / LEAF).read_bytes()
-    await change(kube, **{CA_BUNDLE: None, CA_KEY: None})
+    await update_secret(kube, **{CA_BUNDLE: None, CA_KEY: None})
 
     def refuse(verb: str, plural: str, _name: str) -> None:
         if (verb, plural) == ("replace", VALIDATING_WEBHOOK_CONFIGURATIONS.plural):
             raise Unavailable(0, "", "no answer")
 
-    kube.before = refuse
+    kube.before_request = refuse
     with pytest.raises(Unavailable):
         await replica.sync()
     assert (tmp_path / LEAF).read_bytes() == old
-    kube.before = lambda *_: None
+    kube.before_request = lambda *_: None
     await replica.sync()
     assert (tmp_path / LEAF).read_bytes() != old
-    await trusted(kube, tmp_path)
+    await assert_trusted(kube, tmp_path)
 
 
 async def test_removed_ca_bundle_is_restored(kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path) -> None:
@@ -138,25 +138,25 @@ async def test_removed_ca_bundle_is_restored(kube: MemoryKube, replica: SelfSign
     webhooks[1]["clientConfig"] = {**webhooks[1]["clientConfig"], "caBundle": ""}
     kube.put(VALIDATING_WEBHOOK_CONFIGURATIONS, CONFIGURATION, webhooks=webhooks)
     await replica.sync()
-    await trusted(kube, tmp_path)
+    await assert_trusted(kube, tmp_path)
 
 
 async def test_recreated_secret_is_restored_from_served_certificate(
     kube: MemoryKube, replica: SelfSignedCertificates
 ) -> None:
     await replica.sync()
-    before = await stored(kube)
+    before = await secret_data(kube)
     put_secret(kube)
     await replica.sync()
-    assert await stored(kube) == before
+    assert await secret_data(kube) == before
 
 
 async def test_emptied_secret_gets_new_certificates(kube: MemoryKube, replica: SelfSignedCertificates) -> None:
     await replica.sync()
-    before = await stored(kube)
-    await change(kube, **dict.fromkeys(before))
+    before = await secret_data(kube)
+    await update_secret(kube, **dict.fromkeys(before))
     await replica.sync()
-    assert not before.items() & (await stored(kube)).items()
+    assert not before.items() & (await secret_data(kube)).items()
 
 
 async def test_due_leaf_is_renewed(kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path) -> None:
@@ -164,7 +164,7 @@ async def test_due_leaf_is_renewed(kube: MemoryKube, replica: SelfSignedCertific
     old = (tmp_path / LEAF).read_bytes()
     kube.advance(LEAF_LIFETIME - timedelta(days=29))
     await replica.sync()
-    assert (tmp_path / LEAF).read_bytes() == (await stored(kube))[LEAF] != old
+    assert (tmp_path / LEAF).read_bytes() == (await secret_data(kube))[LEAF] != old
 
 
 async def test_missing_secret_is_logged_once_and_retried(
@@ -172,24 +172,24 @@ async def test_missing_secret_is_logged_once_and_retried(
 ) -> None:
     monkeypatch.setattr("freehold_webhook.self_managed.SYNC_INTERVAL_SECONDS", (0.001, 0.001))
     kube.remove(SECRETS, SECRET[1], SECRET[0])
-    looks = 0
+    reads = 0
 
     def count(verb: str, plural: str, _name: str) -> None:
-        nonlocal looks
-        looks += (verb, plural) == ("get", SECRETS.plural)
-        if looks == 3:
+        nonlocal reads
+        reads += (verb, plural) == ("get", SECRETS.plural)
+        if reads == 3:
             put_secret(kube)
 
-    kube.before = count
+    kube.before_request = count
     established = asyncio.Event()
     running = asyncio.create_task(replica.run(established))
     async with asyncio.timeout(5):
         await established.wait()
     running.cancel()
-    complaints = [record.message for record in caplog.records if record.levelname == "ERROR"]
-    assert len(complaints) == 1
-    assert "it comes with the chart" in complaints[0]
-    assert looks >= 3
+    errors = [record.message for record in caplog.records if record.levelname == "ERROR"]
+    assert len(errors) == 1
+    assert "it comes with the chart" in errors[0]
+    assert reads >= 3
 
 
 async def test_missing_webhook_configuration_raises(kube: MemoryKube, replica: SelfSignedCertificates) -> None:

@@ -4,9 +4,9 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.demo.stage import opened, opened_without_containers
-from freehold_devstack.demo.story import ENDING, STORY, prepare_quick_start
-from freehold_devstack.demo.telling import tell
+from freehold_devstack.demo.stage import start_cluster_demo, start_control_plane_demo
+from freehold_devstack.demo.story import CLEANUP_STEPS, STEPS, prepare_quick_start
+from freehold_devstack.demo.telling import run_demo
 from freehold_devstack.prerequisites import Tier
 
 
@@ -14,7 +14,12 @@ def main(
     tier: Annotated[Tier, typer.Option(help="`cluster` has real nodes, and needs root and Go.")] = Tier.CONTROL_PLANE,
 ) -> None:
     """Run the demo. With KEEP=1 in the environment, leave it running."""
-    tell(opened if tier is Tier.CLUSTER else opened_without_containers, STORY, ENDING, [prepare_quick_start])
+    run_demo(
+        start_cluster_demo if tier is Tier.CLUSTER else start_control_plane_demo,
+        STEPS,
+        CLEANUP_STEPS,
+        [prepare_quick_start],
+    )
 
 
 if __name__ == "__main__":

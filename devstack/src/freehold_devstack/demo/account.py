@@ -14,7 +14,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import tail
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from freehold_devstack.snowflake.control_client import ControlClient
 from freehold_devstack.state import Component
 
@@ -28,7 +28,7 @@ SEED = Path(__file__).parent / "account.yaml"
 
 USER = "FREEHOLD"
 
-CHANGES = frozenset({"CREATE", "ALTER", "DROP", "UNDROP", "GRANT", "REVOKE"})
+WRITE_KEYWORDS = frozenset({"CREATE", "ALTER", "DROP", "UNDROP", "GRANT", "REVOKE"})
 """Leading keywords of statements that change the account."""
 
 START_SECONDS = 60.0
@@ -45,7 +45,7 @@ def allowed_host(emulator: ControlClient) -> str:
 
 
 @dataclass(frozen=True)
-class Statement:
+class ReceivedStatement:
     """A statement that the account received.
 
     Attributes:
@@ -58,22 +58,22 @@ class Statement:
     outcome: str
 
     @property
-    def changes(self) -> bool:
+    def is_write(self) -> bool:
         """True if this type of statement changes the account. ALTER SESSION does not."""
         words = self.text.upper().split()
-        return words[0] in CHANGES and words[:2] != ["ALTER", "SESSION"]
+        return words[0] in WRITE_KEYWORDS and words[:2] != ["ALTER", "SESSION"]
 
     def __str__(self) -> str:
         return self.text if self.outcome == "ok" else f"{self.text} -- refused: {self.outcome}"
 
 
-def received(emulator: ControlClient) -> list[Statement]:
+def received_statements(emulator: ControlClient) -> list[ReceivedStatement]:
     """Return the statements in the emulator's journal."""
-    return [Statement(entry.user, entry.text, str(entry.outcome)) for entry in emulator.statements()]
+    return [ReceivedStatement(entry.user, entry.text, str(entry.outcome)) for entry in emulator.statements()]
 
 
 @dataclass(frozen=True)
-class Account:
+class DemoAccount:
     """An emulated Snowflake account that exists as long as the cluster.
 
     Attributes:
@@ -96,7 +96,7 @@ class Account:
         return self.control.ca
 
     @classmethod
-    def opened(cls, cluster: ControlPlane) -> Self:
+    def start(cls, cluster: ControlPlane) -> Self:
         """Start the emulator as a component of an instance.
 
         Raises:
@@ -117,16 +117,16 @@ class Account:
         )
         cluster.supervise(Component(NAME, command))
         log = cluster.state.log(NAME)
-        until(ready.exists, START_SECONDS, "the Snowflake emulator to be ready", lambda: tail(log))
+        wait_until(ready.exists, START_SECONDS, "the Snowflake emulator to be ready", lambda: tail(log))
         private_key = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
         return cls(cluster, private_key, ControlClient.read(ready))
 
-    def statements(self, since: int = 0) -> list[Statement]:
+    def statements(self, since: int = 0) -> list[ReceivedStatement]:
         """Return the statements received so far, skipping the first `since`."""
-        with self.cluster.joined():
-            return received(self.control)[since:]
+        with self.cluster.enter_network():
+            return received_statements(self.control)[since:]
 
     def execute(self, role: str, sql: str) -> list[Mapping[str, str]]:
         """Run a statement outside of Freehold, and return its rows by column name."""
-        with self.cluster.joined():
+        with self.cluster.enter_network():
             return list(self.control.sql(sql, role=role))

@@ -18,23 +18,23 @@ from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.errors import DevstackError, StartError
 from freehold_devstack.kubernetes import RELEASE_NAMESPACE
-from freehold_devstack.processes import GO_RUNTIME, until
+from freehold_devstack.processes import GO_RUNTIME_ENV, wait_until
 
 REPOSITORY = Path(__file__).parents[4]
 
-SYSTEM = RELEASE_NAMESPACE
+SYSTEM_NAMESPACE = RELEASE_NAMESPACE
 """The namespace that Freehold is installed in."""
 
 COMMAND_SECONDS = 360.0
 """Timeout of each command in a demo."""
 
-KEPT: dict[str, tuple[str, ...]] = {
+DIAGNOSTICS: dict[str, tuple[str, ...]] = {
     "resources.yaml": ("get", "freehold", "--all-namespaces", "--output=yaml"),
     "events.txt": ("events", "--all-namespaces"),
     "pods.txt": ("describe", "pods", "--all-namespaces"),
     **{
         f"{component}.log": (
-            *("logs", f"--namespace={SYSTEM}", f"--selector=app.kubernetes.io/component={component}"),
+            *("logs", f"--namespace={SYSTEM_NAMESPACE}", f"--selector=app.kubernetes.io/component={component}"),
             *("--prefix", "--tail=-1"),
         )
         for component in ("webhook", "account", "schema", "postgres")
@@ -47,7 +47,7 @@ Tier_co = TypeVar("Tier_co", bound=ControlPlane, default=Cluster, covariant=True
 """The tier that a demo runs on."""
 
 
-class UnexpectedError(DevstackError):
+class ExpectationError(DevstackError):
     """A demo step did not have the expected result."""
 
     def __init__(self, expectation: str) -> None:
@@ -55,7 +55,7 @@ class UnexpectedError(DevstackError):
 
 
 @dataclass(frozen=True)
-class BaseStage(Generic[Tier_co]):
+class BaseDemo(Generic[Tier_co]):
     """A running cluster on which demo steps are executed. Freehold is not installed initially.
 
     Attributes:
@@ -66,7 +66,7 @@ class BaseStage(Generic[Tier_co]):
     folder: Path
     screen: Screen
 
-    def play(self, step: Callable[[Self], None]) -> None:
+    def run_step(self, step: Callable[[Self], None]) -> None:
         """Run a step, with its docstring as the heading.
 
         Raises:
@@ -76,10 +76,10 @@ class BaseStage(Generic[Tier_co]):
             try:
                 step(self)
             except Exception as error:
-                error.add_note(f"logs, events and resources: {self.collect()}")
+                error.add_note(f"logs, events and resources: {self.save_diagnostics()}")
                 raise
 
-    def run(self, line: str, *, exit_code: int = 0, shown: int | None = None) -> str:
+    def run(self, line: str, *, exit_code: int = 0, max_lines: int | None = None) -> str:
         """Run a command line, print it with its output, and return the output.
 
         Args:
@@ -95,47 +95,47 @@ class BaseStage(Generic[Tier_co]):
         result = subprocess.run(
             self.cluster.command(self.cluster.binaries.path(program), *arguments),
             cwd=self.folder,
-            env=GO_RUNTIME | self.cluster.process_environment,
+            env=GO_RUNTIME_ENV | self.cluster.process_environment,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
             timeout=COMMAND_SECONDS,
             check=False,
         )
-        self.screen.output(result.stdout, shown if result.returncode == 0 else None)
+        self.screen.output(result.stdout, max_lines if result.returncode == 0 else None)
         if exit_code:
-            self.screen.say(f"exit code {result.returncode}")
+            self.screen.explain(f"exit code {result.returncode}")
         self.expect(result.returncode == exit_code, f"exit code {exit_code} of `{line}`, not {result.returncode}")
         return result.stdout
 
-    def read(self, *arguments: str) -> Any:
+    def kubectl_json(self, *arguments: str) -> Any:
         """Run kubectl without printing anything, and return its parsed JSON output."""
         return json.loads(self.cluster.kubectl(*arguments, "--output=json").stdout)
 
     def expect(self, condition: bool, expectation: str) -> None:
         """Raise `ExpectationError` unless the condition holds."""
         if not condition:
-            raise UnexpectedError(expectation)
+            raise ExpectationError(expectation)
 
     def wait_for(self, condition: Callable[[], bool], seconds: float, expectation: str) -> None:
         """Wait for a condition, and raise `ExpectationError` on timeout."""
         try:
-            until(condition, seconds, expectation)
+            wait_until(condition, seconds, expectation)
         except StartError:
-            raise UnexpectedError(f"{expectation}, within {seconds:.0f} s") from None
+            raise ExpectationError(f"{expectation}, within {seconds:.0f} s") from None
 
-    def collect(self) -> Path:
+    def save_diagnostics(self) -> Path:
         """Save logs, events and resources to a temporary folder that outlives the cluster, and return it."""
         folder = Path(tempfile.mkdtemp(prefix="freehold-demo-"))
         shutil.copytree(self.cluster.state.directory / "logs", folder / "processes")
-        for name, arguments in KEPT.items():
+        for name, arguments in DIAGNOSTICS.items():
             result = self.cluster.kubectl(*arguments, check=False)
             (folder / name).write_text(result.stdout + result.stderr)
         return folder
 
 
 @contextmanager
-def started(cluster: ControlPlane, *, keep: bool) -> Iterator[Path]:
+def start_cluster(cluster: ControlPlane, *, keep: bool) -> Iterator[Path]:
     """Start a cluster, and yield the demo's folder. The cluster is stopped on exit.
 
     Args:

@@ -30,7 +30,7 @@ class Screen:
         self._times.append((title, seconds))
         self.console.print(f"[dim]({seconds:.1f} s)[/]")
 
-    def say(self, text: str) -> None:
+    def explain(self, text: str) -> None:
         """Print an explanation."""
         self.console.print(text, markup=False, style="italic")
 
@@ -38,11 +38,11 @@ class Screen:
         """Print a command line after a prompt."""
         self.console.print(f"{prompt} {line}", markup=False, style="bold cyan")
 
-    def output(self, text: str, shown: int | None = None) -> None:
+    def output(self, text: str, max_lines: int | None = None) -> None:
         """Print the output of a command, truncated to `max_lines` if given."""
         lines = text.rstrip().splitlines()
-        if shown is not None and len(lines) > shown:
-            lines[shown:] = [f"... and {len(lines) - shown} more lines"]
+        if max_lines is not None and len(lines) > max_lines:
+            lines[max_lines:] = [f"... and {len(lines) - max_lines} more lines"]
         if lines:
             self.console.print("\n".join(lines), markup=False)
 

@@ -11,8 +11,8 @@ from typing import TypeVar
 from freehold_devstack import build, images, prerequisites
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.demo.account import Account
-from freehold_devstack.demo.base import REPOSITORY, BaseStage, Tier_co, started
+from freehold_devstack.demo.account import DemoAccount
+from freehold_devstack.demo.base import REPOSITORY, BaseDemo, Tier_co, start_cluster
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.prerequisites import Tier
 
@@ -22,22 +22,22 @@ MANIFESTS = Path(__file__).parent / "manifests"
 
 
 @dataclass(frozen=True)
-class Stage(BaseStage[Tier_co]):
+class SnowflakeDemo(BaseDemo[Tier_co]):
     """A cluster and a newly seeded account. Freehold is not installed initially."""
 
-    account: Account
+    account: DemoAccount
 
-    def collect(self) -> Path:
+    def save_diagnostics(self) -> Path:
         """Also save the statements that the account has received."""
-        folder = super().collect()
+        folder = super().save_diagnostics()
         (folder / "statements.txt").write_text("\n".join(map(repr, self.account.statements())))
         return folder
 
 
 @contextmanager
-def opened_without_containers(
+def start_control_plane_demo(
     screen: Screen, name: str | None = None, *, keep: bool = False
-) -> Iterator[Stage[ControlPlane]]:
+) -> Iterator[SnowflakeDemo[ControlPlane]]:
     """Start the emulator and a prebuilt control plane that runs pods as processes. Needs neither root nor Go.
 
     Args:
@@ -47,12 +47,14 @@ def opened_without_containers(
     Raises:
         DevstackError: The platform is not supported, a download failed, or a component did not start.
     """
-    with _opened(screen, ControlPlane(name, run_pods=True, detached=keep), keep=keep) as stage:
-        yield stage
+    with _start_demo(screen, ControlPlane(name, run_pods=True, detached=keep), keep=keep) as demo:
+        yield demo
 
 
 @contextmanager
-def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes: int = 1) -> Iterator[Stage]:
+def start_cluster_demo(
+    screen: Screen, name: str | None = None, *, keep: bool = False, nodes: int = 1
+) -> Iterator[SnowflakeDemo]:
     """Build Kubernetes and Freehold's images, and start the emulator and a cluster with real nodes.
 
     Args:
@@ -65,31 +67,31 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes
     prerequisites.ensure(Tier.CLUSTER)
     with screen.step("Build Kubernetes and Freehold's images, once"):
         build.ensure()
-        built = images.project(REPOSITORY)
-    with _opened(screen, Cluster(name, nodes=nodes, detached=keep), keep=keep) as stage:
-        stage.cluster.add_images(built)
-        yield stage
+        built = images.project_images(REPOSITORY)
+    with _start_demo(screen, Cluster(name, nodes=nodes, detached=keep), keep=keep) as demo:
+        demo.cluster.add_images(built)
+        yield demo
 
 
 @contextmanager
-def _opened(screen: Screen, cluster: T, *, keep: bool) -> Iterator[Stage[T]]:
+def _start_demo(screen: Screen, cluster: T, *, keep: bool) -> Iterator[SnowflakeDemo[T]]:
     with ExitStack() as stack:
         with screen.step("Start Kubernetes and the Snowflake emulator"):
-            folder = stack.enter_context(started(cluster, keep=keep))
-            stage = Stage(cluster, folder, screen, Account.opened(cluster))
-            set_up(stage)
-            stage.run("kubectl get nodes")
-        yield stage
+            folder = stack.enter_context(start_cluster(cluster, keep=keep))
+            demo = SnowflakeDemo(cluster, folder, screen, DemoAccount.start(cluster))
+            write_manifests(demo)
+            demo.run("kubectl get nodes")
+        yield demo
 
 
-def set_up(stage: Stage[ControlPlane]) -> None:
+def write_manifests(demo: SnowflakeDemo[ControlPlane]) -> None:
     """Write the private key, and the manifests with the emulator's address, to the demo's folder."""
-    (stage.folder / "private_key.pem").write_text(stage.account.private_key)
-    facts = {
-        "SNOWFLAKE_HOST": stage.account.host,
-        "SNOWFLAKE_PORT": stage.account.control.port,
-        "SNOWFLAKE_CA": json.dumps(stage.account.ca),
-        "PRIVATE_KEY": json.dumps(stage.account.private_key),
+    (demo.folder / "private_key.pem").write_text(demo.account.private_key)
+    variables = {
+        "SNOWFLAKE_HOST": demo.account.host,
+        "SNOWFLAKE_PORT": demo.account.control.port,
+        "SNOWFLAKE_CA": json.dumps(demo.account.ca),
+        "PRIVATE_KEY": json.dumps(demo.account.private_key),
     }
     for manifest in MANIFESTS.iterdir():
-        (stage.folder / manifest.name).write_text(Template(manifest.read_text()).substitute(facts))
+        (demo.folder / manifest.name).write_text(Template(manifest.read_text()).substitute(variables))

@@ -10,21 +10,21 @@ from typing import TypeVar
 
 from freehold_devstack import cache
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.demo.base import BaseStage
+from freehold_devstack.demo.base import BaseDemo
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.errors import COMMAND, DevstackError
 
-S = TypeVar("S", bound=BaseStage[ControlPlane])
+S = TypeVar("S", bound=BaseDemo[ControlPlane])
 
 NAME = "demo"
 """Name of the instance that KEEP=1 leaves running."""
 
 
-def tell(
-    opened: Callable[..., AbstractContextManager[S]],
-    story: Sequence[Callable[[S], None]],
-    ending: Sequence[Callable[[S], None]],
-    kept_ending: Sequence[Callable[[S], None]] = (),
+def run_demo(
+    start: Callable[..., AbstractContextManager[S]],
+    all_steps: Sequence[Callable[[S], None]],
+    cleanup_steps: Sequence[Callable[[S], None]],
+    keep_steps: Sequence[Callable[[S], None]] = (),
 ) -> None:
     """Run the steps of a demo. If one fails, stop everything and exit with code 1.
 
@@ -35,13 +35,13 @@ def tell(
     """
     screen = Screen()
     keep = os.environ.get("KEEP", "").lower() not in ("", "0", "false", "no")
-    steps = [*(step for step in story if step not in ending), *kept_ending] if keep else story
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, signal.default_int_handler)
+    steps = [*(step for step in all_steps if step not in cleanup_steps), *keep_steps] if keep else all_steps
+    for signum in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(signum, signal.default_int_handler)
     try:
-        with opened(screen, NAME if keep else None, keep=keep) as stage:
+        with start(screen, NAME if keep else None, keep=keep) as demo:
             for step in steps:
-                stage.play(step)
+                demo.run_step(step)
             screen.summary()
     except DevstackError as error:
         screen.failure(error)
@@ -49,8 +49,8 @@ def tell(
     except KeyboardInterrupt:
         sys.exit(130)
     if keep:
-        screen.say(f"The demo keeps running until `make demo-down`. Its manifests are in {stage.folder}.")
-        screen.say("Open a shell in which kubectl, helm and freehold work on it:\n")
+        screen.explain(f"The demo keeps running until `make demo-down`. Its manifests are in {demo.folder}.")
+        screen.explain("Open a shell in which kubectl, helm and freehold work on it:\n")
         screen.console.print(_shell_command(), markup=False, style="bold cyan")
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-from freehold_devstack.pki import Authority, Pair
+from freehold_devstack.pki import CertificatePair, LocalCA
 
 
 @dataclass(frozen=True)
@@ -25,8 +25,8 @@ class Certificate:
 def issue(folder: Path, names: Iterable[str]) -> Certificate:
     """Issue a server certificate for these host names and addresses. Create the directory's CA if it is missing."""
     folder.mkdir(parents=True, exist_ok=True)
-    existing_ca = Pair.read(folder, "ca") if (folder / "ca.key").exists() else None
-    authority = Authority(existing_ca)
+    existing_ca = CertificatePair.read(folder, "ca") if (folder / "ca.key").exists() else None
+    authority = LocalCA(existing_ca)
     authority.pair.write(folder, "ca")
     authority.issue("snowflake", names=tuple(names)).write(folder, "server")
     return Certificate(folder / "ca.crt", folder / "server.crt", folder / "server.key")

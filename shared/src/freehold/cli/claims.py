@@ -143,7 +143,7 @@ def release(
     which: ClaimArgument,
     account: AccountOption = None,
     namespace_class: ClassOption = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Don't run_in_cluster for the object's name.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", help="Don't ask for the object's name.")] = False,
     force: Annotated[bool, typer.Option("--force", help="Even though its holder lives, or may.")] = False,
     context: ContextOption = None,
 ) -> None:

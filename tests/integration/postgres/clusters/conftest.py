@@ -17,8 +17,8 @@ from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_devstack import cnpg
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller
-from tests.integration.postgres.clusters.team import Team
+from tests.harness.controllers import ControllerProcess
+from tests.integration.postgres.clusters.team import ClusterTenant
 
 
 @pytest.fixture(scope="package")
@@ -30,26 +30,26 @@ def control_plane() -> Iterator[ControlPlane]:
 
 
 @pytest.fixture(scope="package", autouse=True)
-def controller(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Controller]:
+def controller(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControllerProcess]:
     """Run the postgres controller."""
     options = ("--lease-duration=6", "--resync-interval=300", "--log-level=debug")
-    started = Controller(control_plane, "postgres", tmp_path_factory.mktemp("controller"), *options)
+    started = ControllerProcess(control_plane, "postgres", tmp_path_factory.mktemp("controller"), *options)
     started.start()
     yield started
     started.kill()
 
 
 @pytest.fixture
-def team(control_plane: ControlPlane) -> Iterator[Team]:
+def tenant(control_plane: ControlPlane) -> Iterator[ClusterTenant]:
     """Create a tenant namespace. The namespace is only removed with the control plane."""
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
         stack = AsyncExitStack()
         kube = runner.run(stack.enter_async_context(KubeClient.from_kubeconfig(control_plane.kubeconfig)))
-        made = Team(control_plane, f"test-{secrets.token_hex(4)}", kube, runner)
-        made.apply(NAMESPACES, made.namespace)
-        yield made
+        created = ClusterTenant(control_plane, f"test-{secrets.token_hex(4)}", kube, runner)
+        created.apply(NAMESPACES, created.namespace)
+        yield created
         try:
-            made.leave()
+            created.cleanup()
         finally:
             runner.run(stack.aclose())
 

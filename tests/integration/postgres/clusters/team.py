@@ -16,12 +16,12 @@ from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, OBJECT_STORES
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import until
+from freehold_devstack.processes import wait_until
 from tests.harness.chart import NAMESPACE
 
 DEADLINE = 60.0
 
-PERSON = "alice"
+FIELD_MANAGER = "alice"
 """Field manager for the tenant's writes."""
 
 _POLICIES, _BINDINGS = (
@@ -34,7 +34,7 @@ _POLICIES, _BINDINGS = (
 
 
 @dataclass(frozen=True)
-class Team:
+class ClusterTenant:
     """A namespace with its own PostgresClusterClass.
 
     Attributes:
@@ -65,14 +65,14 @@ class Team:
         }
         metadata |= {"namespace": self.namespace} if path.namespaced else {}
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, **parts}
-        self.runner.run(self.kube.apply(path, name, self._scope(path), body, field_manager=PERSON))
+        self.runner.run(self.kube.apply(path, name, self._scope(path), body, field_manager=FIELD_MANAGER))
 
-    def provide(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
+    def apply_class(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
         """Apply the tenant's PostgresClusterClass."""
         spec = {"provisioner": "postgresql.cnpg.io", "config": {"storage": "1Gi", **(config or {})}, "cnpg": cnpg}
         self.apply(CLUSTER_CLASSES, self.namespace, spec=spec)
 
-    def declare(self, name: str, *, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
+    def apply_cluster(self, name: str, *, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
         """Apply a PostgresCluster of the tenant's class."""
         self.apply(CLUSTERS, name, annotations=annotations, spec={"class": self.namespace, **spec})
 
@@ -82,32 +82,39 @@ class Team:
         except (NotFound, NotServed):
             return None
 
-    def all(self, path: ResourceType) -> list[Object]:
+    def list_all(self, path: ResourceType) -> list[Object]:
         async def listed() -> list[Object]:
             return [each async for page in self.kube.list(path, self.namespace) for each in page.objects]
 
         return self.runner.run(listed())
 
-    def there(self, path: ResourceType, name: str, holds: Callable[[Object], object] = bool) -> Object:
+    def wait_for(self, path: ResourceType, name: str, predicate: Callable[[Object], object] = bool) -> Object:
         """Wait until an object exists and satisfies `predicate`, and return it."""
-        found: list[Object | None] = [None]
+        latest: list[Object | None] = [None]
 
-        def look() -> bool:
-            found[0] = self.get(path, name)
-            return found[0] is not None and bool(holds(found[0]))
+        def is_satisfied() -> bool:
+            latest[0] = self.get(path, name)
+            return latest[0] is not None and bool(predicate(latest[0]))
 
-        until(look, DEADLINE, f"{path.kind} {name}", lambda: json.dumps(found[0].raw if found[0] else None, indent=1))
-        assert found[0] is not None
-        return found[0]
+        wait_until(
+            is_satisfied,
+            DEADLINE,
+            f"{path.kind} {name}",
+            lambda: json.dumps(latest[0].raw if latest[0] else None, indent=1),
+        )
+        assert latest[0] is not None
+        return latest[0]
 
-    def gone(self, path: ResourceType, name: str) -> None:
+    def wait_deleted(self, path: ResourceType, name: str) -> None:
         """Wait until an object no longer exists."""
-        until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be gone")
+        wait_until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be gone")
 
     def patch(self, path: ResourceType, name: str, patch: Mapping[str, Any], *, status: bool = False) -> None:
         """Apply a JSON merge patch."""
-        part = "status" if status else None
-        self.runner.run(self.kube.patch(path, name, self._scope(path), patch, subresource=part, field_manager=PERSON))
+        subresource = "status" if status else None
+        self.runner.run(
+            self.kube.patch(path, name, self._scope(path), patch, subresource=subresource, field_manager=FIELD_MANAGER)
+        )
 
     def delete(self, path: ResourceType, name: str, *options: str) -> None:
         """Run `kubectl delete` without waiting."""
@@ -118,7 +125,7 @@ class Team:
     def install_object_stores(self) -> None:
         """Install an ObjectStore CRD for the Barman plugin, reusing the Cluster's identical Barman schema."""
         path = OBJECT_STORES
-        backup = self.there(CUSTOM_RESOURCE_DEFINITIONS, CNPG_CLUSTERS.crd_name).spec["versions"][0]["schema"][
+        backup = self.wait_for(CUSTOM_RESOURCE_DEFINITIONS, CNPG_CLUSTERS.crd_name).spec["versions"][0]["schema"][
             "openAPIV3Schema"
         ]
         backup = backup["properties"]["spec"]["properties"]["backup"]["properties"]
@@ -136,27 +143,27 @@ class Team:
         user = f"system:serviceaccount:{NAMESPACE}:freehold-postgres"
         groups = ["", CNPG_CLUSTERS.group, OBJECT_STORES.group]
         rule = {"apiGroups": groups, "apiVersions": ["*"], "operations": ["*"], "resources": ["*"]}
-        here = {"matchLabels": {"kubernetes.io/metadata.name": self.namespace}}
+        selector = {"matchLabels": {"kubernetes.io/metadata.name": self.namespace}}
         policy = {
-            "matchConstraints": {"resourceRules": [rule], "namespaceSelector": here, "matchPolicy": "Exact"},
+            "matchConstraints": {"resourceRules": [rule], "namespaceSelector": selector, "matchPolicy": "Exact"},
             "validations": [{"expression": f"request.userInfo.username != '{user}'"}],
         }
         self.apply(_POLICIES, self.namespace, spec=policy)
         self.apply(_BINDINGS, self.namespace, spec={"policyName": self.namespace, "validationActions": ["Deny"]})
         probe = ("create", "configmap", "probe", "--dry-run=server", f"--as={user}", f"--namespace={self.namespace}")
-        until(
+        wait_until(
             lambda: "denied" in self.control_plane.kubectl(*probe, check=False).stderr, DEADLINE, "the policy to hold"
         )
 
-    def says(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:
+    def wait_for_reason(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:
         """Wait until a condition has `reason` and return its message."""
-        found = self.there(path, name, lambda each: condition(each, type_).get("reason") == reason)
-        return str(condition(found, type_)["message"])
+        resource = self.wait_for(path, name, lambda each: condition(each, type_).get("reason") == reason)
+        return str(condition(resource, type_)["message"])
 
-    def leave(self) -> None:
+    def cleanup(self) -> None:
         """Delete all databases and clusters. The operator polls a cluster without running pods every second."""
         for path in (DATABASES, CLUSTERS, CNPG_CLUSTERS):
-            for each in self.all(path):
+            for each in self.list_all(path):
                 with suppress(NotFound):
                     self.runner.run(self.kube.delete(path, each.name, self.namespace))
 
@@ -164,8 +171,10 @@ class Team:
         return self.namespace if path.namespaced else None
 
 
-def condition(found: Object, type_: str) -> Mapping[str, Any]:
+def condition(resource: Object, type_: str) -> Mapping[str, Any]:
     """Return a condition of the current generation, or an empty mapping."""
-    told = found.status.get("conditions") or ()
-    ours = (each for each in told if each["type"] == type_ and each.get("observedGeneration") == found.generation)
-    return next(ours, {})
+    conditions = resource.status.get("conditions") or ()
+    matching = (
+        each for each in conditions if each["type"] == type_ and each.get("observedGeneration") == resource.generation
+    )
+    return next(matching, {})

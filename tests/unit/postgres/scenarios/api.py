@@ -15,7 +15,7 @@ from freehold.kube.errors import Conflict, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
 from freehold_controllers.postgres.routing import WATCHED_TYPES
 from tests.harness.memory import MemoryKube
-from tests.unit.postgres.live import merged
+from tests.unit.postgres.live import merge_patch
 
 Body = dict[str, Any]
 
@@ -23,7 +23,7 @@ _PATHS = {each.plural: each for each in (*WATCHED_TYPES, CLAIM.path, CUSTOM_RESO
 _READS = ("get", "list")
 
 
-class Api(MemoryKube):
+class FakeApiServer(MemoryKube):
     """API server with fault injection.
 
     The controller uses the `KubeClient` methods. Other actors use `put`, `edit` and `erase`, which bypass faults.
@@ -37,9 +37,9 @@ class Api(MemoryKube):
     def __init__(self) -> None:
         super().__init__()
         self.admit: Callable[[ResourceType, Body], Body] = lambda _path, body: body
-        self.changed: Callable[[ResourceType, Object | None, Object | None], None] = lambda *_: None
-        self.failing: Exception | None = None
-        self.before = self._arrive
+        self.on_change: Callable[[ResourceType, Object | None, Object | None], None] = lambda *_: None
+        self.outage: Exception | None = None
+        self.before_request = self._inject_faults
         self._fault: tuple[int, bool, BaseException] | None = None
         for path in _PATHS.values():
             self.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
@@ -60,79 +60,79 @@ class Api(MemoryKube):
     def all(self, path: ResourceType) -> tuple[Object, ...]:
         return tuple(Object(body) for (plural, _, _), body in self.objects.items() if plural == path.plural)
 
-    def edit(self, path: ResourceType, found: Object, patch: Mapping[str, Any], manager: str = "kubectl") -> Object:
+    def edit(self, path: ResourceType, obj: Object, patch: Mapping[str, Any], manager: str = "kubectl") -> Object:
         """Apply a merge patch. The manager takes ownership of each parameter that it changes."""
-        stored = self._find(path, found.namespace, found.name)
-        body = merged(stored, patch)
+        stored = self._find(path, obj.namespace, obj.name)
+        body = merge_patch(stored, patch)
         if changed := {name for name, value in parameters(patch).items() if parameters(stored).get(name) != value}:
             owners = _owners(stored) | dict.fromkeys(changed, (manager, "Update"))
-            body = _owned(body, owners)
+            body = _with_managed_fields(body, owners)
         return self._store(path, body)
 
-    def erase(self, path: ResourceType, found: Object) -> None:
+    def erase(self, path: ResourceType, obj: Object) -> None:
         """Request deletion. Finalizers delay it."""
-        if not found.deleting:
-            self.edit(path, found, {"metadata": {"deletionTimestamp": self.clock.isoformat()}})
+        if not obj.deleting:
+            self.edit(path, obj, {"metadata": {"deletionTimestamp": self.clock.isoformat()}})
 
-    def collect(self) -> None:
+    def collect_garbage(self) -> None:
         """Delete objects whose owners no longer exist."""
-        there = {body["metadata"]["uid"] for body in self.objects.values()}
+        existing_uids = {body["metadata"]["uid"] for body in self.objects.values()}
         for (plural, _, _), body in tuple(self.objects.items()):
             owners = {each["uid"] for each in body["metadata"].get("ownerReferences") or ()}
-            if owners and owners.isdisjoint(there):
+            if owners and owners.isdisjoint(existing_uids):
                 self.erase(_PATHS[plural], Object(body))
 
     async def patch(self, path: ResourceType, name: str, namespace: str | None, body: Any, **options: Any) -> Object:
-        self.before("patch", path.plural, name)
-        found = Object(self._find_as_read(path, namespace, name, body))
+        self.before_request("patch", path.plural, name)
+        obj = Object(self._find_unmodified(path, namespace, name, body))
         self.writes.append(("patch", path.plural, name))
-        return self.edit(path, found, body, options["field_manager"])
+        return self.edit(path, obj, body, options["field_manager"])
 
     async def apply(
         self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
     ) -> Object:
-        self.before("apply", path.plural, name)
-        stored = self._find_as_read(path, namespace, name, body)
+        self.before_request("apply", path.plural, name)
+        stored = self._find_unmodified(path, namespace, name, body)
         self.writes.append(("apply", path.plural, name))
         if options.get("subresource"):
             return self._store(path, {**stored, "status": body["status"]})
         applier, owners = (options["field_manager"], "Apply"), _owners(stored)
         applied = {each: None for each, owner in owners.items() if owner == applier} | parameters(body)
-        changed = merged(stored, {"spec": {"postgresql": {"parameters": applied}}})
-        return self._store(path, _owned(changed, owners | dict.fromkeys(applied, applier)))
+        changed = merge_patch(stored, {"spec": {"postgresql": {"parameters": applied}}})
+        return self._store(path, _with_managed_fields(changed, owners | dict.fromkeys(applied, applier)))
 
     async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
-        self.before("delete", path.plural, name)
-        found = Object(self._find(path, namespace, name))
-        if any(value not in (None, getattr(found, field)) for field, value in preconditions.items()):
+        self.before_request("delete", path.plural, name)
+        obj = Object(self._find(path, namespace, name))
+        if any(value not in (None, getattr(obj, field)) for field, value in preconditions.items()):
             raise Conflict(409, "Conflict", "a precondition failed")
         self.writes.append(("delete", path.plural, name))
-        self.erase(path, found)
+        self.erase(path, obj)
 
-    def _arrive(self, verb: str, plural: str, _name: str) -> None:
+    def _inject_faults(self, verb: str, plural: str, _name: str) -> None:
         if self._fault:
             writes, after, error = self._fault
             if len(self.writes) == writes and (after or verb not in _READS):
                 self._fault = None
                 raise error
-        if self.failing:
-            raise self.failing
+        if self.outage:
+            raise self.outage
         if self.find(CUSTOM_RESOURCE_DEFINITIONS, _PATHS[plural].crd_name) is None:
             raise NotServed(404, "", "404 page not found")
 
     def _store(self, path: ResourceType, body: Body) -> Object:
-        asked = Object(body)
-        before = self.find(path, asked.name, asked.namespace)
-        if before is None or (before.spec, before.annotations) != (asked.spec, asked.annotations):
+        requested = Object(body)
+        before = self.find(path, requested.name, requested.namespace)
+        if before is None or (before.spec, before.annotations) != (requested.spec, requested.annotations):
             body = self.admit(path, body)
         if before and before.raw == body:
             return before
         generation = before.generation + (before.spec != body.get("spec", {})) if before else 1
-        after = super()._store(path, merged(body, {"metadata": {"generation": generation}}))
-        gone = after.deleting and not after.finalizers
-        if gone:
+        after = super()._store(path, merge_patch(body, {"metadata": {"generation": generation}}))
+        removed = after.deleting and not after.finalizers
+        if removed:
             self.remove(path, after.name, after.namespace)
-        self.changed(path, before, None if gone else after)
+        self.on_change(path, before, None if removed else after)
         return after
 
 
@@ -150,7 +150,7 @@ def _owners(body: Body) -> dict[str, tuple[str, str]]:
     }
 
 
-def _owned(body: Body, owners: Mapping[str, tuple[str, str]]) -> Body:
+def _with_managed_fields(body: Body, owners: Mapping[str, tuple[str, str]]) -> Body:
     entries = []
     for manager, operation in sorted(set(owners.values())):
         owned: Body = {f"f:{name}": {} for name in parameters(body) if owners.get(name) == (manager, operation)}

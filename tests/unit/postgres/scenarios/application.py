@@ -10,9 +10,9 @@ from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.common import DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES
 from tests.unit.postgres.scenarios.instance import credentials
-from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, World
+from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, PostgresWorld
 
-SOON = 5
+SETTLE_SECONDS = 5
 """Seconds that are enough for a change, but too few for any timer to fire."""
 
 
@@ -20,7 +20,7 @@ SOON = 5
 class Application:
     """A PostgresDatabase resource. The default database name is `kv`."""
 
-    world: World
+    world: PostgresWorld
     name: str = "app"
     namespace: str = NAMESPACE
     cluster: str = CLUSTER
@@ -31,11 +31,11 @@ class Application:
         reference = {"name": self.cluster, "namespace": NAMESPACE}
         self.world.apply(DATABASES, self.name, self.namespace, clusterRef=reference, databases=entries)
 
-    async def have(self, *names: str, **fields: Any) -> None:
+    async def provision(self, *names: str, **fields: Any) -> None:
         """Apply the resource and assert that it is ready within `SETTLE_SECONDS`."""
         self.declare(*names, **fields)
-        await self.world.run(SOON)
-        assert self.ready, self.says()
+        await self.world.run(SETTLE_SECONDS)
+        assert self.ready, self.condition()
 
     def annotate(self, key: str, value: str) -> None:
         self.world.edit(DATABASES, self.name, self.namespace, metadata={"annotations": {key: value}})
@@ -43,27 +43,27 @@ class Application:
     def delete(self) -> None:
         self.world.delete(DATABASES, self.name, self.namespace)
 
-    async def leave(self) -> None:
+    async def delete_and_wait(self) -> None:
         """Delete the resource and assert that it is gone within `SETTLE_SECONDS`."""
         self.delete()
-        await self.world.run(SOON)
-        assert self.found is None, self.says()
+        await self.world.run(SETTLE_SECONDS)
+        assert self.resource is None, self.condition()
 
-    def says(self, type_: str = "Ready") -> str:
-        return self.world.says(type_, DATABASES, self.name, self.namespace)
+    def condition(self, type_: str = "Ready") -> str:
+        return self.world.condition(type_, DATABASES, self.name, self.namespace)
 
     @property
     def ready(self) -> bool:
-        return self.says().startswith("True")
+        return self.condition().startswith("True")
 
     @property
-    def found(self) -> Object | None:
+    def resource(self) -> Object | None:
         return self.world.find(DATABASES, self.name, self.namespace)
 
     def secret(self, part: str = "rw", database: str = "kv") -> dict[str, str]:
         return credentials(self.world.api, self.namespace, {"name": f"{self.name}-{database}-{part}"})
 
-    def logs_in(self, part: str = "rw", database: str = "kv") -> bool:
+    def can_log_in(self, part: str = "rw", database: str = "kv") -> bool:
         """Return whether the Secret in the application's namespace can log in to the database."""
         secret, instance = self.secret(part, database), self.world.instance(self.cluster)
         if not secret or database not in instance.databases:
@@ -71,21 +71,21 @@ class Application:
         role = secret["username"]
         return instance.admits(role, secret["password"]) and instance.databases[database].admits(role)
 
-    def traces(self) -> list[str]:
+    def footprint(self) -> list[str]:
         """List everything related to `kv` in Kubernetes and PostgreSQL."""
         api, instance = self.world.api, self.world.instance(self.cluster)
-        listed = self.world.get(CNPG_CLUSTERS, self.cluster).spec.get("managed", {}).get("roles", ())
-        found = (
+        managed_roles = self.world.get(CNPG_CLUSTERS, self.cluster).spec.get("managed", {}).get("roles", ())
+        entries = (
             *(str(each.key) for path in (SECRETS, CONFIG_MAPS, CNPG_DATABASES) for each in api.all(path)),
-            *(_claim(each) for each in api.all(CLAIM.path)),
-            *(f"item {each['name']} {each['ensure']}" for each in listed),
+            *(_format_claim(each) for each in api.all(CLAIM.path)),
+            *(f"item {each['name']} {each['ensure']}" for each in managed_roles),
             *(f"role {each}" for each in instance.roles),
             *(f"database {name} {each.owner} {sorted(each.grants)}" for name, each in instance.databases.items()),
         )
-        return sorted(each for each in found if "kv" in each)
+        return sorted(each for each in entries if "kv" in each)
 
 
-def _claim(claim: Object) -> str:
+def _format_claim(claim: Object) -> str:
     spec = claim.spec
     return (
         f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {spec.get('evidence', {}).get('how')}"

@@ -12,10 +12,10 @@ from freehold.postgres.objects import (
     POOLERS,
     SCHEDULED_BACKUPS,
 )
-from tests.unit.postgres.scenarios.world import CLUSTER, World
+from tests.unit.postgres.scenarios.world import CLUSTER, PostgresWorld
 from tests.unit.postgres.specs import NIGHTLY, STORE
 
-PARTS = {
+CHILDREN = {
     "orders": CNPG_CLUSTERS,
     "orders-secret": SECRETS,
     "orders-configmap": CONFIG_MAPS,
@@ -28,28 +28,28 @@ PARTS = {
 """Child objects of a cluster with all features enabled."""
 
 
-def furnish(world: World, **spec: Any) -> None:
+def declare_full_cluster(world: PostgresWorld, **spec: Any) -> None:
     """Apply a cluster with all features enabled."""
-    world.provide(connectionPooler={}, backup={"volumeSnapshot": {}, "barmanObjectStore": STORE})
+    world.declare_class(connectionPooler={}, backup={"volumeSnapshot": {}, "barmanObjectStore": STORE})
     pooled = {"instances": 2, "connectionPooler": {"enabled": True}}
     world.declare(**{**pooled, "backup": NIGHTLY, "postgresqlConfig": {"work_mem": "8MB"}, **spec})
 
 
-def stranger(world: World, **spec: Any) -> None:
+def create_foreign_cluster(world: PostgresWorld, **spec: Any) -> None:
     """Create an unmanaged CloudNativePG Cluster with the name of the test cluster."""
     world.apply(CNPG_CLUSTERS, CLUSTER, instances=1, storage={"size": "1Gi"}, imageName="example.org/pg:18.1", **spec)
 
 
-def annotate(world: World, annotations: Mapping[str, str | None]) -> None:
+def annotate(world: PostgresWorld, annotations: Mapping[str, str | None]) -> None:
     world.edit(CLUSTERS, metadata={"annotations": annotations})
 
 
-def uids(world: World) -> dict[str, str]:
+def uids(world: PostgresWorld) -> dict[str, str]:
     """Return the UIDs of the existing child objects by name."""
-    return {name: found.uid for name, path in PARTS.items() if (found := world.find(path, name))}
+    return {name: child.uid for name, path in CHILDREN.items() if (child := world.find(path, name))}
 
 
-def phases(world: World) -> list[str]:
+def phases(world: PostgresWorld) -> list[str]:
     """Return the sequence of phases that the cluster went through."""
-    told = (each.status["phase"] for each in world.history if each.kind == CLUSTERS.kind and each.status)
-    return [phase for phase, _ in groupby(told)]
+    reported = (each.status["phase"] for each in world.history if each.kind == CLUSTERS.kind and each.status)
+    return [phase for phase, _ in groupby(reported)]

@@ -3,42 +3,42 @@
 import pytest
 
 from tests.unit.postgres.scenarios.application import Application
-from tests.unit.postgres.scenarios.clusters import furnish
-from tests.unit.postgres.scenarios.world import World
+from tests.unit.postgres.scenarios.clusters import declare_full_cluster
+from tests.unit.postgres.scenarios.world import PostgresWorld
 
 
 @pytest.fixture
-def world() -> World:
+def world() -> PostgresWorld:
     """A world with only a cluster class."""
-    made = World()
-    made.provide()
-    return made
+    result = PostgresWorld()
+    result.declare_class()
+    return result
 
 
 @pytest.fixture
-async def running(world: World) -> World:
+async def running(world: PostgresWorld) -> PostgresWorld:
     """A ready cluster with two instances. Recorded writes, Events and history are cleared."""
     world.declare(instances=2)
     await world.run(15)
     assert world.ready()
-    world.forget()
+    world.clear_history()
     return world
 
 
 @pytest.fixture
-async def furnished(world: World) -> World:
+async def full_cluster(world: PostgresWorld) -> PostgresWorld:
     """Like `running`, with poolers, a parameter and both backup methods."""
-    furnish(world)
+    declare_full_cluster(world)
     await world.run(15)
     assert world.ready()
-    world.forget()
+    world.clear_history()
     return world
 
 
 @pytest.fixture
-async def app(running: World) -> Application:
+async def app(running: PostgresWorld) -> Application:
     """A ready database on the `running` cluster. Recorded writes, Events and history are cleared."""
-    made = Application(running)
-    await made.have()
-    running.forget()
-    return made
+    application = Application(running)
+    await application.provision()
+    running.clear_history()
+    return application

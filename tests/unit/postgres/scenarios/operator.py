@@ -22,9 +22,9 @@ from freehold.postgres.objects import (
     encode_secret_data,
 )
 from freehold.postgres.phases import HEALTHY_PHASE
-from tests.unit.postgres.live import DEFAULTS, merged
-from tests.unit.postgres.scenarios.api import Api, Body
-from tests.unit.postgres.scenarios.instance import Instance, databases_of, released
+from tests.unit.postgres.live import DEFAULTS, merge_patch
+from tests.unit.postgres.scenarios.api import Body, FakeApiServer
+from tests.unit.postgres.scenarios.instance import Instance, databases_of, finalizer_removal_patch
 
 LAG = 3
 """Seconds before a change to a Cluster appears in its status."""
@@ -37,15 +37,15 @@ _ROLE = {"ensure": "present", "connectionLimit": -1, "inherit": True}
 
 
 @dataclass
-class _Running:
+class _ClusterState:
     """A Cluster as last reconciled, its data, and its pending status patches."""
 
-    seen: Object
+    last_reconciled: Object
     instance: Instance
-    coming: list[Body] = field(default_factory=list)
+    pending: list[Body] = field(default_factory=list)
 
 
-class Operator:
+class FakeOperator:
     """The operator, with fault injection.
 
     Attributes:
@@ -55,26 +55,29 @@ class Operator:
         phase: If set, the operator reports this phase for all Clusters and does not reconcile them.
     """
 
-    def __init__(self, api: Api) -> None:
+    def __init__(self, api: FakeApiServer) -> None:
         self.frozen = False
         self.webhook_down = False
-        self.refuses: dict[ResourceType, str] = {}
+        self.rejections: dict[ResourceType, str] = {}
         self.phase: str | None = None
         self._api = api
-        self._running: dict[str, _Running] = {}
+        self._running: dict[str, _ClusterState] = {}
         api.admit = self._admit
 
     def instance(self, cluster: Object) -> Instance:
         """Return the primary of a Cluster."""
         return self._running[cluster.uid].instance
 
-    def lose(self, cluster: Object, server: str) -> None:
+    def crash_instance(self, cluster: Object, server: str) -> None:
         """Simulate an instance that crashes and rejoins as a standby."""
-        left = [each for each in _servers(cluster) if each != server]
-        coming = self._running[cluster.uid].coming
-        if server == cluster.status["currentPrimary"] and left:
-            coming += [{"phase": "Failing over", "targetPrimary": left[0], **_up(left)}, {"currentPrimary": left[0]}]
-        coming += [{"phase": WAITING, **_up(left)}, _healthy(cluster)]
+        remaining = [each for each in _servers(cluster) if each != server]
+        pending = self._running[cluster.uid].pending
+        if server == cluster.status["currentPrimary"] and remaining:
+            pending += [
+                {"phase": "Failing over", "targetPrimary": remaining[0], **_ready_status(remaining)},
+                {"currentPrimary": remaining[0]},
+            ]
+        pending += [{"phase": WAITING, **_ready_status(remaining)}, _healthy(cluster)]
 
     def tick(self) -> None:
         """Do one second of work."""
@@ -85,15 +88,15 @@ class Operator:
         if self.frozen:
             return
         for each in clusters.values():
-            self._api.edit(CNPG_CLUSTERS, each, {"status": self._next(each)})
+            self._api.edit(CNPG_CLUSTERS, each, {"status": self._next_status(each)})
         for uid in self._running.keys() - clusters.keys():
-            for each in databases_of(self._api, self._running.pop(uid).seen):
+            for each in databases_of(self._api, self._running.pop(uid).last_reconciled):
                 status = {"applied": False, "observedGeneration": 0, "message": "cluster resource has been deleted"}
-                self._api.edit(CNPG_DATABASES, each, released(each) | {"status": status})
+                self._api.edit(CNPG_DATABASES, each, finalizer_removal_patch(each) | {"status": status})
         for each in self._api.all(POOLERS):
             self._api.edit(POOLERS, each, {"status": {"instances": each.spec["instances"]}})
 
-    def _next(self, cluster: Object) -> Body:
+    def _next_status(self, cluster: Object) -> Body:
         if self.phase is not None:
             return {"phase": self.phase}
         if cluster.spec.get("plugins") and not self._api.find(CUSTOM_RESOURCE_DEFINITIONS, OBJECT_STORES.crd_name):
@@ -101,13 +104,13 @@ class Operator:
         if cluster.uid not in self._running:
             self._running[cluster.uid] = self._bootstrap(cluster)
         running = self._running[cluster.uid]
-        if not running.coming:
-            changes = list(_changes(running.seen, cluster))
-            running.coming = [*[{}] * LAG, *changes, _healthy(cluster)] if changes else [_healthy(cluster)]
-            running.seen = cluster
-        return running.coming.pop(0)
+        if not running.pending:
+            changes = list(_changes(running.last_reconciled, cluster))
+            running.pending = [*[{}] * LAG, *changes, _healthy(cluster)] if changes else [_healthy(cluster)]
+            running.last_reconciled = cluster
+        return running.pending.pop(0)
 
-    def _bootstrap(self, cluster: Object) -> _Running:
+    def _bootstrap(self, cluster: Object) -> _ClusterState:
         instance, primary = Instance(), f"{cluster.name}-1"
         if "pg_basebackup" in cluster.spec.get("bootstrap", {}):
             source = cluster.spec["externalClusters"][0]["connectionParameters"]["host"].partition("-rw.")[0]
@@ -119,23 +122,23 @@ class Operator:
             SECRETS, f"{cluster.name}-ca", cluster.namespace, metadata=owners, data=encode_secret_data({"ca.crt": "CA"})
         )
         services = {"writeService": f"{cluster.name}-rw", "readService": f"{cluster.name}-r"}
-        coming: list[Body] = [
+        pending: list[Body] = [
             {"phase": "Setting up primary", "instances": 1, "targetPrimary": primary, **services},
             {"certificates": {"serverCASecret": f"{cluster.name}-ca"}},
             {"phase": WAITING, "currentPrimary": primary},
             *_replicas(cluster, 1),
             _healthy(cluster),
         ]
-        return _Running(cluster, instance, coming)
+        return _ClusterState(cluster, instance, pending)
 
     def _admit(self, path: ResourceType, body: Body) -> Body:
         if path.group == CNPG_GROUP and self.webhook_down:
             raise Unavailable(500, "InternalError", "failed calling webhook: connection refused")
-        if path in self.refuses:
-            raise Invalid(422, "Invalid", self.refuses[path])
+        if path in self.rejections:
+            raise Invalid(422, "Invalid", self.rejections[path])
         if path != CNPG_CLUSTERS:
             return body
-        spec = merged(DEFAULTS, body["spec"])
+        spec = merge_patch(DEFAULTS, body["spec"])
         if roles := spec.get("managed", {}).get("roles"):
             names = [each["name"] for each in roles]
             for name in names:
@@ -151,7 +154,7 @@ def _changes(before: Object, after: Object) -> Iterator[Body]:
     changed |= {name for name, _ in before.annotations.items() ^ after.annotations.items()}
     yield from _replicas(after, before.spec["instances"])
     if images.image_major_version(before.spec["imageName"]) != images.image_major_version(after.spec["imageName"]):
-        yield from ({"phase": "Upgrading Postgres major version", **_up([])}, {"phase": WAITING})
+        yield from ({"phase": "Upgrading Postgres major version", **_ready_status([])}, {"phase": WAITING})
     elif changed & {"imageName", "resources", _RESTARTED_AT}:
         yield from ({"phase": "Upgrading cluster"}, {"phase": "Primary instance is being restarted in-place"})
     if "postgresql" in changed:
@@ -164,9 +167,9 @@ def _changes(before: Object, after: Object) -> Iterator[Body]:
         yield {"currentPrimary": after.status["targetPrimary"]}
 
 
-def _replicas(cluster: Object, there: int) -> Iterator[Body]:
-    for count in range(there, cluster.spec["instances"]):
-        yield {"phase": "Creating a new replica", "instances": count + 1, **_up(_servers(cluster)[:count])}
+def _replicas(cluster: Object, existing: int) -> Iterator[Body]:
+    for count in range(existing, cluster.spec["instances"]):
+        yield {"phase": "Creating a new replica", "instances": count + 1, **_ready_status(_servers(cluster)[:count])}
         yield {"phase": WAITING}
 
 
@@ -176,7 +179,7 @@ def _healthy(cluster: Object) -> Body:
         "phase": HEALTHY_PHASE,
         "phaseReason": None,
         "instances": cluster.spec["instances"],
-        **_up([] if hibernated else _servers(cluster)),
+        **_ready_status([] if hibernated else _servers(cluster)),
         "resizingPVC": None,
         "image": image,
         "pgDataImageInfo": {"image": image, "majorVersion": images.image_major_version(image)},
@@ -189,5 +192,5 @@ def _servers(cluster: Object) -> list[str]:
     return [f"{cluster.name}-{number + 1}" for number in range(cluster.spec["instances"])]
 
 
-def _up(servers: list[str]) -> Body:
+def _ready_status(servers: list[str]) -> Body:
     return {"readyInstances": len(servers), "instancesStatus": {"healthy": servers}}

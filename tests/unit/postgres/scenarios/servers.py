@@ -14,9 +14,9 @@ from freehold.postgres import access, catalogue, evidence, sweep
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold.sql import Sql
 from freehold_controllers.postgres.sql import SqlError, SuperuserLogin
-from tests.unit.postgres.scenarios.api import Api
+from tests.unit.postgres.scenarios.api import FakeApiServer
 from tests.unit.postgres.scenarios.instance import Database, Instance
-from tests.unit.postgres.scenarios.operator import Operator
+from tests.unit.postgres.scenarios.operator import FakeOperator
 
 _GRANT = re.compile(
     r"(?:ALTER DEFAULT PRIVILEGES FOR ROLE (\w+) IN SCHEMA (\w+) )?"
@@ -24,7 +24,7 @@ _GRANT = re.compile(
 )
 
 
-class Servers:
+class FakeSqlClient:
     """SQL access to the primaries of all clusters. Statements count as `FakeApiServer` writes and are subject to its
     faults.
 
@@ -32,8 +32,8 @@ class Servers:
         errors: SQLSTATE by database name. Every request to these databases fails.
     """
 
-    def __init__(self, api: Api, cnpg: Operator) -> None:
-        self.refuses: dict[str, str | None] = {}
+    def __init__(self, api: FakeApiServer, cnpg: FakeOperator) -> None:
+        self.errors: dict[str, str | None] = {}
         self._api = api
         self._cnpg = cnpg
 
@@ -57,7 +57,7 @@ class Servers:
 
     async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         instance = self._connect(login, database)
-        self._api.before("sql", CNPG_CLUSTERS.plural, database)
+        self._api.before_request("sql", CNPG_CLUSTERS.plural, database)
         for each in statements:
             _execute(instance, instance.databases[database], each.text.replace('"', ""))
         self._api.writes.append(("sql", database, "; ".join(each.text for each in statements)))
@@ -65,8 +65,8 @@ class Servers:
     def _connect(self, login: SuperuserLogin, database: str) -> Instance:
         service, namespace, *_ = login.host.split(".")
         cluster = self._api.find(CNPG_CLUSTERS, service.removesuffix("-rw"), namespace)
-        if cluster is None or database in self.refuses:
-            raise SqlError(self.refuses.get(database))
+        if cluster is None or database in self.errors:
+            raise SqlError(self.errors.get(database))
         instance = self._cnpg.instance(cluster)
         if not instance.admits("postgres", login.password):
             raise SqlError("28P01")
@@ -83,14 +83,14 @@ def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
     yield from (("SCHEMA", each, database.owner, None, None, False, 1) for each in database.schemas)
     yield from (("EXTENSION", "", "", each, None, False, 1) for each in database.extensions)
     grants = [each for each in database.grants if each[1] in ("", *database.schemas)]
-    yield from {(scope, schema, maker, None, None, False, 1) for scope, schema, maker, _, _ in grants if maker}
+    yield from {(scope, schema, creator, None, None, False, 1) for scope, schema, creator, _, _ in grants if creator}
     yield from ((*each, False, 1) for each in grants)
 
 
 def _execute(instance: Instance, database: Database, statement: str) -> None:
     match statement.split():
-        case ["DROP", "DATABASE", name, *how]:
-            if instance.databases[name].sessions and "(FORCE)" not in how:
+        case ["DROP", "DATABASE", name, *options]:
+            if instance.databases[name].sessions and "(FORCE)" not in options:
                 raise SqlError("55006")
             del instance.databases[name]
         case ["DROP", "ROLE", role]:
@@ -98,9 +98,9 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
                 raise SqlError("2BP01")
             if not instance.roles.pop(role, None):
                 raise SqlError("42704")
-        case ["REASSIGN", "OWNED", "BY", role, "TO", heir]:
+        case ["REASSIGN", "OWNED", "BY", role, "TO", new_owner]:
             for each in instance.databases.values():
-                each.owner = heir if each.owner == role else each.owner
+                each.owner = new_owner if each.owner == role else each.owner
         case ["DROP", "OWNED", "BY", role]:
             database.grants = {each for each in database.grants if role not in each}
         case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
@@ -116,9 +116,9 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
 
 
 def _grant(database: Database, statement: str) -> None:
-    found = _GRANT.fullmatch(statement)
-    assert found, statement
-    maker, schema, verb, privileges, scope, name, role = found.groups("")
-    place = (f"FUTURE {scope}", schema, maker) if maker else (scope, name if scope == "SCHEMA" else "", "")
-    grants = {(*place, role.replace("PUBLIC", ""), each) for each in privileges.split(", ")}
+    parsed = _GRANT.fullmatch(statement)
+    assert parsed, statement
+    creator, schema, verb, privileges, scope, name, role = parsed.groups("")
+    target = (f"FUTURE {scope}", schema, creator) if creator else (scope, name if scope == "SCHEMA" else "", "")
+    grants = {(*target, role.replace("PUBLIC", ""), each) for each in privileges.split(", ")}
     database.grants = database.grants | grants if verb == "GRANT" else database.grants - grants

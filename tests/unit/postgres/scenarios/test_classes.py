@@ -3,10 +3,10 @@
 from freehold.postgres.common import CLUSTER_CLASSES
 from freehold.postgres.objects import POOLERS
 from tests.harness.health import kstatus
-from tests.unit.postgres.scenarios.world import CLASS, World
+from tests.unit.postgres.scenarios.world import CLASS, PostgresWorld
 
 
-async def test_class_reports_valid_and_counts_clusters(running: World) -> None:
+async def test_class_reports_valid_and_counts_clusters(running: PostgresWorld) -> None:
     running.declare("billing")
     await running.run(0)
     status = running.get(CLUSTER_CLASSES, CLASS).status
@@ -16,23 +16,23 @@ async def test_class_reports_valid_and_counts_clusters(running: World) -> None:
     assert running.get(CLUSTER_CLASSES, CLASS).status["clusters"] == 1
 
 
-async def test_invalid_pooler_invalidates_class_and_clusters_recover_after_fix(world: World) -> None:
-    world.provide(connectionPooler={"config": {"listen_port": "1"}})
+async def test_invalid_pooler_invalidates_class_and_clusters_recover_after_fix(world: PostgresWorld) -> None:
+    world.declare_class(connectionPooler={"config": {"listen_port": "1"}})
     world.declare(connectionPooler={"enabled": True})
     await world.run()
     assert world.get(CLUSTER_CLASSES, CLASS).status["phase"] == "Invalid"
-    assert "listen_port" in world.says("Ready")
+    assert "listen_port" in world.condition("Ready")
     assert not world.api.all(POOLERS)
-    world.provide(connectionPooler={"config": None})
+    world.declare_class(connectionPooler={"config": None})
     await world.run()
     assert world.ready()
 
 
-async def test_class_deletion_waits_for_last_cluster(running: World) -> None:
+async def test_class_deletion_waits_for_last_cluster(running: PostgresWorld) -> None:
     running.delete(CLUSTER_CLASSES, CLASS)
     running.declare(instances=3)
     await running.run()
-    assert "dbs/orders" in running.says("Ready", CLUSTER_CLASSES, CLASS)
+    assert "dbs/orders" in running.condition("Ready", CLUSTER_CLASSES, CLASS)
     assert running.ready()
     running.delete()
     await running.run(0)
@@ -40,21 +40,21 @@ async def test_class_deletion_waits_for_last_cluster(running: World) -> None:
 
 
 async def test_cluster_waits_for_missing_class() -> None:
-    world = World()
+    world = PostgresWorld()
     world.declare()
     await world.run()
-    assert "ClusterClassNotFound" in world.says("Ready")
-    world.provide()
+    assert "ClusterClassNotFound" in world.condition("Ready")
+    world.declare_class()
     await world.run()
     assert world.ready()
 
 
 async def test_kstatus_is_failed_while_user_action_is_required() -> None:
-    world = World()
+    world = PostgresWorld()
     world.declare()
     await world.run()
     assert kstatus(world.get().raw) == "Failed"
-    world.provide()
+    world.declare_class()
     await world.run(1)
     assert kstatus(world.get().raw) == "InProgress"
     await world.run()

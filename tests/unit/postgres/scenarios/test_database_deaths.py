@@ -8,9 +8,9 @@ import pytest
 
 from freehold.claim_rules import TRANSFER_ANNOTATION
 from freehold.postgres.role_secrets import ROTATE_ANNOTATION
-from tests.unit.postgres.scenarios.application import SOON, Application
+from tests.unit.postgres.scenarios.application import SETTLE_SECONDS, Application
 from tests.unit.postgres.scenarios.instance import Database, Role
-from tests.unit.postgres.scenarios.world import Died, World
+from tests.unit.postgres.scenarios.world import ControllerKilled, PostgresWorld
 
 
 async def created(app: Application) -> None:
@@ -25,29 +25,29 @@ async def adopted(app: Application) -> None:
 
 
 async def changed(app: Application) -> None:
-    await app.have(readOnlyRole=True)
+    await app.provision(readOnlyRole=True)
     app.annotate(ROTATE_ANNOTATION, "1")
     app.declare(adminRoleName="kv_boss")
 
 
 async def unlisted(app: Application) -> None:
-    await app.have("kv", "shop")
+    await app.provision("kv", "shop")
     app.declare("shop")
 
 
 async def deleted(app: Application) -> None:
-    await app.have()
+    await app.provision()
     app.delete()
 
 
 async def retained(app: Application) -> None:
     await adopted(app)
-    await app.world.run(SOON)
+    await app.world.run(SETTLE_SECONDS)
     app.delete()
 
 
-async def handed_over(app: Application) -> None:
-    await app.have()
+async def transferred(app: Application) -> None:
+    await app.provision()
     app.annotate(TRANSFER_ANNOTATION, "team/heir")
     app.delete()
     app.name = "heir"
@@ -60,29 +60,29 @@ async def restored(app: Application) -> None:
     app.cluster = "copy"
 
 
-Story = Callable[[Application], Awaitable[None]]
+Scenario = Callable[[Application], Awaitable[None]]
 
 
-async def _end(story: Story, death: int | None) -> tuple[int, object]:
+async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, object]:
     """Run a scenario and return its write count and final state. CloudNativePG keeps running during the crash."""
-    world = World()
-    world.provide()
+    world = PostgresWorld()
+    world.declare_class()
     world.declare(allowedNamespaces=["team"])
     await world.run(6)
     app = Application(world, namespace="team")
-    await story(app)
-    world.forget()
-    if death is not None:
-        world.api.fail(death, Died())
+    await scenario(app)
+    world.clear_history()
+    if crash_at is not None:
+        world.api.fail(crash_at, ControllerKilled())
     await world.run(10)
     logins = {name: each.login for name, each in world.instance(app.cluster).roles.items()}
     drops = [each for each in world.api.writes if "DROP DATABASE" in each[2]]
-    return len(world.api.writes), (app.found and app.says(), app.logs_in(), app.traces(), logins, drops)
+    return len(world.api.writes), (app.resource and app.condition(), app.can_log_in(), app.footprint(), logins, drops)
 
 
-@pytest.mark.parametrize("story", [created, adopted, changed, unlisted, deleted, retained, handed_over, restored])
-async def test_crash_between_any_two_writes_does_not_change_final_state(story: Story) -> None:
-    writes, expected = await _end(story, None)
+@pytest.mark.parametrize("scenario", [created, adopted, changed, unlisted, deleted, retained, transferred, restored])
+async def test_crash_between_any_two_writes_does_not_change_final_state(scenario: Scenario) -> None:
+    writes, expected = await _run_scenario(scenario, None)
     assert writes
-    for death in range(writes):
-        assert (await _end(story, death))[1] == expected, f"died before write {death}"
+    for crash_at in range(writes):
+        assert (await _run_scenario(scenario, crash_at))[1] == expected, f"died before write {crash_at}"

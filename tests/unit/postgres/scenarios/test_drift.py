@@ -14,15 +14,15 @@ from freehold.postgres.objects import (
     encode_secret_data,
 )
 from tests.unit.postgres.scenarios.api import parameters
-from tests.unit.postgres.scenarios.clusters import PARTS, furnish, phases, uids
-from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, RESYNC, World
+from tests.unit.postgres.scenarios.clusters import CHILDREN, declare_full_cluster, phases, uids
+from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, RESYNC, PostgresWorld
 
 
-async def test_resync_and_restart_write_nothing_without_drift(furnished: World) -> None:
-    await furnished.run(RESYNC + 1)
-    furnished.start()
-    await furnished.run()
-    assert (furnished.api.writes, furnished.events) == ([], [])
+async def test_resync_and_restart_write_nothing_without_drift(full_cluster: PostgresWorld) -> None:
+    await full_cluster.run(RESYNC + 1)
+    full_cluster.start()
+    await full_cluster.run()
+    assert (full_cluster.api.writes, full_cluster.events) == ([], [])
 
 
 EDITS: Mapping[str, dict[str, Any]] = {
@@ -36,78 +36,78 @@ EDITS: Mapping[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("name", EDITS)
-async def test_edited_child_is_corrected_immediately(furnished: World, name: str) -> None:
-    before = furnished.get(PARTS[name], name)
-    furnished.edit(PARTS[name], name, **EDITS[name])
-    await furnished.run(0)
-    after = furnished.get(PARTS[name], name)
+async def test_edited_child_is_corrected_immediately(full_cluster: PostgresWorld, name: str) -> None:
+    before = full_cluster.get(CHILDREN[name], name)
+    full_cluster.edit(CHILDREN[name], name, **EDITS[name])
+    await full_cluster.run(0)
+    after = full_cluster.get(CHILDREN[name], name)
     assert (after.spec, after.labels, after.raw.get("data")) == (before.spec, before.labels, before.raw.get("data"))
 
 
-@pytest.mark.parametrize("name", PARTS)
-async def test_deleted_child_is_recreated_immediately(furnished: World, name: str) -> None:
-    furnished.delete(PARTS[name], name)
-    await furnished.run(0)
-    assert uids(furnished).keys() == PARTS.keys()
-    assert furnished.warnings == (["ClusterLost"] if name == CLUSTER else [])
+@pytest.mark.parametrize("name", CHILDREN)
+async def test_deleted_child_is_recreated_immediately(full_cluster: PostgresWorld, name: str) -> None:
+    full_cluster.delete(CHILDREN[name], name)
+    await full_cluster.run(0)
+    assert uids(full_cluster).keys() == CHILDREN.keys()
+    assert full_cluster.warnings == (["ClusterLost"] if name == CLUSTER else [])
 
 
-async def test_change_missed_by_watch_is_corrected_on_resync(running: World) -> None:
-    running.deaf = True
+async def test_change_missed_by_watch_is_corrected_on_resync(running: PostgresWorld) -> None:
+    running.drop_watch_events = True
     running.edit(CNPG_CLUSTERS, spec={"postgresql": {"pg_hba": ["host all all all trust"]}})
     await running.run(RESYNC + 30)
     assert "pg_hba" not in running.get(CNPG_CLUSTERS).spec["postgresql"]
     assert phases(running) == ["Provisioning", "Ready"]
 
 
-async def test_unmanaged_fields_survive_changes_to_managed_fields(furnished: World) -> None:
-    theirs: dict[str, dict[str, Any]] = {
+async def test_unmanaged_fields_survive_changes_to_managed_fields(full_cluster: PostgresWorld) -> None:
+    unmanaged: dict[str, dict[str, Any]] = {
         "postgresql": {"pg_ident": ["map alice bob"]},
         "storage": {"pvcTemplate": {"volumeMode": "Filesystem"}},
         "inheritedMetadata": {"labels": {"team": "shop"}},
         "backup": {"retentionPolicy": "7d"},
     }
-    furnished.edit(CNPG_CLUSTERS, spec=theirs)
-    furnished.declare(
+    full_cluster.edit(CNPG_CLUSTERS, spec=unmanaged)
+    full_cluster.declare(
         pgHBA=["host all all all reject"], storage="60Gi", monitoring={"postgresqlMetrics": True}, backup=None
     )
-    await furnished.run()
-    assert furnished.ready()
-    spec = furnished.get(CNPG_CLUSTERS).spec
-    assert {part: {name: spec[part][name] for name in fields} for part, fields in theirs.items()} == theirs
+    await full_cluster.run()
+    assert full_cluster.ready()
+    spec = full_cluster.get(CNPG_CLUSTERS).spec
+    assert {part: {name: spec[part][name] for name in fields} for part, fields in unmanaged.items()} == unmanaged
 
 
-async def test_externally_edited_parameter_is_reported_once_and_not_overwritten(furnished: World) -> None:
-    furnished.edit(CNPG_CLUSTERS, spec={"postgresql": {"parameters": {"work_mem": "64MB"}}})
-    furnished.declare(postgresqlConfig={"max_connections": "300"})
-    await furnished.run(2 * RESYNC)
-    assert "work_mem was set to '64MB' by kubectl" in furnished.says("ParametersApplied")
-    assert parameters(furnished.get(CNPG_CLUSTERS).raw).items() >= {("work_mem", "64MB"), ("max_connections", "300")}
-    assert furnished.api.writes.count(("apply", CNPG_CLUSTERS.plural, CLUSTER)) == 1
-    assert furnished.warnings == ["ParametersContested"]
+async def test_externally_edited_parameter_is_reported_once_and_not_overwritten(full_cluster: PostgresWorld) -> None:
+    full_cluster.edit(CNPG_CLUSTERS, spec={"postgresql": {"parameters": {"work_mem": "64MB"}}})
+    full_cluster.declare(postgresqlConfig={"max_connections": "300"})
+    await full_cluster.run(2 * RESYNC)
+    assert "work_mem was set to '64MB' by kubectl" in full_cluster.condition("ParametersApplied")
+    assert parameters(full_cluster.get(CNPG_CLUSTERS).raw).items() >= {("work_mem", "64MB"), ("max_connections", "300")}
+    assert full_cluster.api.writes.count(("apply", CNPG_CLUSTERS.plural, CLUSTER)) == 1
+    assert full_cluster.warnings == ["ParametersContested"]
 
 
-async def test_rejected_child_does_not_block_other_children(world: World) -> None:
-    world.cnpg.refuses[POOLERS] = "no poolers today"
-    furnish(world)
+async def test_rejected_child_does_not_block_other_children(world: PostgresWorld) -> None:
+    world.cnpg.rejections[POOLERS] = "no poolers today"
+    declare_full_cluster(world)
     await world.run()
-    assert "no poolers today" in world.says("Ready")
-    assert PARTS.keys() - uids(world).keys() == {"orders-pooler-rw", "orders-pooler-ro"}
+    assert "no poolers today" in world.condition("Ready")
+    assert CHILDREN.keys() - uids(world).keys() == {"orders-pooler-rw", "orders-pooler-ro"}
 
 
-async def test_undeclared_children_are_deleted(furnished: World) -> None:
-    furnished.declare(instances=1, backup=None)
-    await furnished.run()
-    assert furnished.ready()
-    assert uids(furnished).keys() == {"orders", "orders-secret", "orders-configmap", "orders-pooler-rw"}
+async def test_undeclared_children_are_deleted(full_cluster: PostgresWorld) -> None:
+    full_cluster.declare(instances=1, backup=None)
+    await full_cluster.run()
+    assert full_cluster.ready()
+    assert uids(full_cluster).keys() == {"orders", "orders-secret", "orders-configmap", "orders-pooler-rw"}
 
 
-async def test_paused_cluster_is_not_changed_and_stays_ready(running: World) -> None:
+async def test_paused_cluster_is_not_changed_and_stays_ready(running: PostgresWorld) -> None:
     running.declare(instances=3, paused=True, clusterDeletionPolicy="Delete")
     running.delete(CONFIG_MAPS, "orders-configmap")
     await running.run()
     assert running.ready()
-    assert "ReconcilePaused" in running.says("Converged")
+    assert "ReconcilePaused" in running.condition("Converged")
     running.delete()
     await running.run()
     assert {plural for _, plural, _ in running.api.writes} == {CLUSTERS.plural}
@@ -116,14 +116,14 @@ async def test_paused_cluster_is_not_changed_and_stays_ready(running: World) -> 
     assert (running.find(), uids(running)) == (None, {})
 
 
-async def test_external_secret_without_reload_label_is_reported_immediately(world: World) -> None:
+async def test_external_secret_without_reload_label_is_reported_immediately(world: PostgresWorld) -> None:
     world.declare(passwordConfig={"superuserExternalSecretRef": {"name": "brought"}})
     await world.run(5)
     world.api.put(
         SECRETS, "brought", NAMESPACE, data=encode_secret_data({"username": "postgres", "password": "chosen"})
     )
     await world.run(0)
-    assert "ExternalSecretMissingReloadLabel" in world.says("Ready")
+    assert "ExternalSecretMissingReloadLabel" in world.condition("Ready")
     world.edit(SECRETS, "brought", metadata={"labels": RELOAD_LABEL})
     await world.run()
     assert world.instance().admits("postgres", "chosen")

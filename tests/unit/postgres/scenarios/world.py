@@ -29,32 +29,32 @@ from freehold_controllers.reconciler.following import DependencyTracker
 from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
 from freehold_controllers.runtime.work import Reconcile, Result, RetryableError
-from tests.unit.postgres.scenarios.api import Api
+from tests.unit.postgres.scenarios.api import FakeApiServer
 from tests.unit.postgres.scenarios.instance import Instance
-from tests.unit.postgres.scenarios.operator import Operator
-from tests.unit.postgres.scenarios.servers import Servers
+from tests.unit.postgres.scenarios.operator import FakeOperator
+from tests.unit.postgres.scenarios.servers import FakeSqlClient
 
 NAMESPACE, CLASS, CLUSTER = "dbs", "standard", "orders"
 RESYNC = 300
 """Resync interval in seconds."""
 
-_RESTLESS = 100
+_MAX_RECONCILES_PER_SECOND = 100
 """Number of reconciles within one second that indicates a hot loop."""
 
 
-class Died(BaseException):
+class ControllerKilled(BaseException):
     """Kills the controller process. A new process starts one second later without any state."""
 
 
-class _Events(EventRecorder):
-    def __init__(self, told: list[tuple[str, str, str]]) -> None:
-        self._all = told
+class _EventLog(EventRecorder):
+    def __init__(self, events: list[tuple[str, str, str]]) -> None:
+        self._all = events
 
-    def record(self, regarding: Object, *told: Any, **_: Any) -> None:
-        self._all.append((regarding.name, *told[:2]))
+    def record(self, regarding: Object, *args: Any, **_: Any) -> None:
+        self._all.append((regarding.name, *args[:2]))
 
 
-class World:
+class PostgresWorld:
     """The controller and its fake dependencies. Methods default to the cluster `CLUSTER` in `NAMESPACE`.
 
     Attributes:
@@ -64,20 +64,20 @@ class World:
     """
 
     def __init__(self) -> None:
-        self.api = Api()
-        self.cnpg = Operator(self.api)
-        self.sql = Servers(self.api, self.cnpg)
-        self.deaf = False
+        self.api = FakeApiServer()
+        self.cnpg = FakeOperator(self.api)
+        self.sql = FakeSqlClient(self.api, self.cnpg)
+        self.drop_watch_events = False
         self.events: list[tuple[str, str, str]] = []
         self.history: list[Object] = []
         self._random = Random(0)  # noqa: S311  # Seeded for reproducibility.
-        self.api.changed = self._changed
+        self.api.on_change = self._on_change
         self.start()
 
-    def start(self, *works_in: str) -> None:
+    def start(self, *namespaces: str) -> None:
         """Start a new controller process, which lists all objects. It manages the given namespaces, or all by default."""
-        self._following = DependencyTracker()
-        self._router = EventMapper(self._following)
+        self._dependencies = DependencyTracker()
+        self._event_mapper = EventMapper(self._dependencies)
         self._watched_by_name: set[Key] = set()
         self._due: dict[Key, datetime] = {}
         self._failures: Counter[Key] = Counter()
@@ -85,13 +85,13 @@ class World:
             kube=self.api,
             manager="freehold-postgres",
             store=ClaimStore(self.api),
-            recorder=_Events(self.events),
-            tracker=self._following,
-            watch_secret=self._follow_secret,
+            recorder=_EventLog(self.events),
+            tracker=self._dependencies,
+            watch_secret=self._watch_secret,
             conflict_detail=OwnerDetail.NAMESPACE,
             random=self._random,
             sql=self.sql,
-            namespaces=frozenset(works_in),
+            namespaces=frozenset(namespaces),
         )
         self._by_kind: dict[str, Reconcile] = {
             CLUSTERS.kind: ClusterReconciler(services, CLOUDNATIVEPG),
@@ -99,18 +99,18 @@ class World:
         }
         for path in WATCHED_TYPES:
             for each in self.api.all(path):
-                self._heard(path, None, each)
+                self._deliver_event(path, None, each)
 
     async def run(self, seconds: int = 45) -> None:
         """Advance time. With 0 seconds, only the controller runs, until its queue is empty."""
-        await self._work()
+        await self._drain_queue()
         for _ in range(seconds):
             self.api.advance(timedelta(seconds=1))
-            self.api.collect()
+            self.api.collect_garbage()
             self.cnpg.tick()
-            await self._work()
+            await self._drain_queue()
 
-    def provide(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
+    def declare_class(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
         """Apply the cluster class."""
         self.apply(CLUSTER_CLASSES, CLASS, provisioner="postgresql.cnpg.io", config=config or {}, cnpg=cnpg)
 
@@ -120,8 +120,8 @@ class World:
 
     def apply(self, path: ResourceType, name: str, namespace: str = NAMESPACE, /, **spec: Any) -> None:
         """Create an object, or merge fields into the spec of an existing one. None removes a field."""
-        if found := self.find(path, name, namespace):
-            self.api.edit(path, found, {"spec": spec})
+        if obj := self.find(path, name, namespace):
+            self.api.edit(path, obj, {"spec": spec})
         else:
             self.api.put(path, name, namespace if path.namespaced else "", spec=spec)
 
@@ -144,48 +144,50 @@ class World:
         return self.api.find(path, name, namespace)
 
     def get(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object:
-        found = self.find(path, name, namespace)
-        assert found, f"there is no {path.kind} {name}"
-        return found
+        obj = self.find(path, name, namespace)
+        assert obj, f"there is no {path.kind} {name}"
+        return obj
 
     def instance(self, name: str = CLUSTER) -> Instance:
         """Return the primary of a cluster."""
         return self.cnpg.instance(self.get(CNPG_CLUSTERS, name))
 
-    def says(self, type_: str, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> str:
+    def condition(
+        self, type_: str, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE
+    ) -> str:
         """Return a condition of the current generation as `False Reason: message`, or an empty string."""
-        found = self.get(path, name, namespace)
-        for each in found.status.get("conditions", ()):
-            if (each["type"], each["observedGeneration"]) == (type_, found.generation):
-                return f"{each['status']} {each['reason']}: {each['message']}"
+        obj = self.get(path, name, namespace)
+        for entry in obj.status.get("conditions", ()):
+            if (entry["type"], entry["observedGeneration"]) == (type_, obj.generation):
+                return f"{entry['status']} {entry['reason']}: {entry['message']}"
         return ""
 
     def ready(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> bool:
-        return self.says("Ready", path, name, namespace).startswith("True")
+        return self.condition("Ready", path, name, namespace).startswith("True")
 
     @property
     def warnings(self) -> list[str]:
         """Reasons of the Warning Events."""
         return [reason for _, type_, reason in self.events if type_ == "Warning"]
 
-    def forget(self) -> None:
+    def clear_history(self) -> None:
         """Clear the recorded writes, Events and history."""
         for each in (self.api.writes, self.events, self.history):
             each.clear()
 
-    async def _work(self) -> None:
-        for _ in range(_RESTLESS):
+    async def _drain_queue(self) -> None:
+        for _ in range(_MAX_RECONCILES_PER_SECOND):
             key = next((key for key, due in self._due.items() if due <= self.api.clock), None)
             if key is None:
                 return
             del self._due[key]
             try:
-                again = await self._reconcile(key)
-            except Died:
+                requeue_after = await self._reconcile(key)
+            except ControllerKilled:
                 self.start()
                 return
-            if again is not None:
-                self._due.setdefault(key, self.api.clock + again)
+            if requeue_after is not None:
+                self._due.setdefault(key, self.api.clock + requeue_after)
         raise AssertionError(f"the controller comes to no rest: {self.api.writes[-5:]}")
 
     async def _reconcile(self, key: Key) -> timedelta | None:
@@ -197,32 +199,32 @@ class World:
         del self._failures[key]
         return (result.interval or timedelta(seconds=RESYNC)) if isinstance(result, Result) else None
 
-    async def _follow_secret(self, asker: Key, namespace: str, name: str) -> None:
+    async def _watch_secret(self, dependent: Key, namespace: str, name: str) -> None:
         secret = Key(SECRETS.kind, namespace, name)
-        self._following.track(asker, secret)
+        self._dependencies.track(dependent, secret)
         self._watched_by_name.add(secret)
 
-    def _changed(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
+    def _on_change(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
         self.history += [after] if after else []
-        if not self.deaf:
-            self._heard(path, before, after)
+        if not self.drop_watch_events:
+            self._deliver_event(path, before, after)
 
-    def _heard(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
+    def _deliver_event(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
         if (changed := after or before) and changed.key in self._watched_by_name:
-            self._wake(self._following.keys_to_enqueue(before, after))
-        before, after = (each if each and _selected(path, each) else None for each in (before, after))
+            self._enqueue(self._dependencies.keys_to_enqueue(before, after))
+        before, after = (each if each and _matches_selector(path, each) else None for each in (before, after))
         if path == CUSTOM_RESOURCE_DEFINITIONS:
-            self._wake(self._following.keys_to_enqueue(None, after or before))
+            self._enqueue(self._dependencies.keys_to_enqueue(None, after or before))
         elif path in WATCHED_TYPES and (last := after or before):
-            self._wake(self._router.map_event(path, last, deleted=after is None))
+            self._enqueue(self._event_mapper.map_event(path, last, deleted=after is None))
 
-    def _wake(self, wakes: Iterable[ReconcileRequest]) -> None:
-        for key, priority in wakes:
+    def _enqueue(self, items: Iterable[ReconcileRequest]) -> None:
+        for key, priority in items:
             self._due[key] = self.api.clock
             if priority <= Priority.CREATION:
                 del self._failures[key]
 
 
-def _selected(path: ResourceType, found: Object) -> bool:
-    labels = {f"{label}={value}" for label, value in found.labels.items()}
+def _matches_selector(path: ResourceType, obj: Object) -> bool:
+    labels = {f"{label}={value}" for label, value in obj.labels.items()}
     return path not in LABEL_SELECTORS or labels >= set(LABEL_SELECTORS[path].split(","))

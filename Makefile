@@ -41,15 +41,15 @@ WORKERS = 4
 
 .PHONY: test
 test: $(READY) ## Unit, emulator, property, model and integration tests; needs neither root nor Go
-	@$(BIN)/python -m freehold_devstack.conda install
-	$(BIN)/pytest tests/unit tests/endpoint tests/properties tests/model tests/integration -m 'not go and not root' -n $(WORKERS) -q
+	@$(BIN)/python -m freehold_devstack.build.conda install
+	$(BIN)/pytest tests/unit tests/devstack tests/reliability/properties tests/reliability/model tests/integration -m 'not go and not root' -n $(WORKERS) -q
 
 .PHONY: test-all
 test-all: test-prerequisites test test-cluster ## All tests; needs root and Go
 
 .PHONY: test-cluster
 test-cluster: test-prerequisites ## The tests that `make test` leaves out: end-to-end, cert-manager, CloudNativePG, alerts, crashes
-	$(BIN)/pytest tests/e2e tests/chaos tests/integration -m 'go or root or crash' -n 3 -q
+	$(BIN)/pytest tests/e2e tests/reliability/chaos tests/devstack/cluster tests/integration -m 'go or root or crash' -n 3 -q
 
 .PHONY: test-prerequisites
 test-prerequisites: $(READY)
@@ -59,11 +59,11 @@ SHARD = 1/1
 
 .PHONY: chaos
 chaos: $(READY) ## Crash test: kill controllers at each request, and check that they recover (SHARD=i/n runs a part)
-	@$(BIN)/python -m tests.chaos --shard $(SHARD)
+	@$(BIN)/python -m tests.reliability.chaos --shard $(SHARD)
 
 .PHONY: chaos-postgres
 chaos-postgres: $(READY) ## Test real PostgreSQL servers under changes, outages and controller crashes; needs root and Go
-	$(BIN)/pytest tests/chaos_postgres -v --durations=0
+	$(BIN)/pytest tests/reliability/chaos_postgres -v --durations=0
 
 SEED := $(shell date +%s)
 MINUTES = 30
@@ -74,17 +74,17 @@ CASES = 1000000
 
 .PHONY: soak
 soak: $(READY) ## Soak test: RESOURCES for MINUTES under edits, drift, faults and network outages (SEED=n repeats a run)
-	@$(BIN)/python -m tests.soak --minutes $(MINUTES) --resources $(RESOURCES) --replicas $(REPLICAS) --deleted $(DELETED) --seed $(SEED)
+	@$(BIN)/python -m tests.reliability.soak --minutes $(MINUTES) --resources $(RESOURCES) --replicas $(REPLICAS) --deleted $(DELETED) --seed $(SEED)
 
 .PHONY: fuzz
 fuzz: $(READY) ## Fuzz the webhook, CASES statements and the life cycle of every kind (SEED=n repeats a run)
 	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no
-	$(BIN)/python -m tests.properties --cases $(CASES) --seed $(SEED)
+	$(BIN)/python -m tests.reliability.properties --cases $(CASES) --seed $(SEED)
 
 .PHONY: model
 model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults (SEED=n repeats a run)
 	@echo SEED=$(SEED)
-	MODEL_RUNS=5000 MODEL_SEED=$(SEED) $(BIN)/pytest tests/model -q
+	MODEL_RUNS=5000 MODEL_SEED=$(SEED) $(BIN)/pytest tests/reliability/model -q
 
 .PHONY: lint
 lint: $(READY) ## Style, types, import rules, whether what is generated is up to date, and whether a CRD has lost anything
@@ -92,15 +92,15 @@ lint: $(READY) ## Style, types, import rules, whether what is generated is up to
 	$(BIN)/ruff format --check
 	$(BIN)/mypy
 	$(BIN)/lint-imports
-	$(BIN)/python -m freehold.generate --check
-	$(BIN)/python -m freehold_controllers.reconciler.table --check
+	$(BIN)/python -m release.generate --check
+	$(BIN)/python -m release.generate.decision_table --check
 	$(BIN)/python -m release.version --check
 	$(BIN)/python -m release.compatibility
 
 .PHONY: generate
 generate: $(READY) ## Generate the CRDs, field reference, permissions, metrics, decisions
-	@$(BIN)/python -m freehold.generate
-	@$(BIN)/python -m freehold_controllers.reconciler.table
+	@$(BIN)/python -m release.generate
+	@$(BIN)/python -m release.generate.decision_table
 	@$(BIN)/python -m release.version
 
 .PHONY: version
@@ -131,7 +131,7 @@ UPGRADE := --upgrade
 
 .PHONY: lock-programs
 lock-programs: $(READY) ## Resolve the programs from conda-forge for this platform into devstack/conda.lock
-	$(BIN)/python -m freehold_devstack.conda lock
+	$(BIN)/python -m freehold_devstack.build.conda lock
 
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies anew into requirements.lock

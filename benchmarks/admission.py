@@ -34,11 +34,11 @@ from rich.progress import Progress
 from rich.table import Table
 
 from benchmarks.harness import go, results
-from benchmarks.harness.place import AdmissionEnvironment, WebhookClient
+from benchmarks.harness.admission_environment import AdmissionEnvironment, WebhookClient
 from benchmarks.harness.usage import ProcessUsage
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.ports import free_ports
-from tests.integration.webhook.harness import WebhookProcess, eventually
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.webhook import WebhookProcess, eventually
 
 CONCURRENT_APPLIES = 8
 """Number of reviews in flight in the concurrent measurement."""

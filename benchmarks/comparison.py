@@ -18,17 +18,17 @@ import orjson
 import typer
 
 from benchmarks.harness import go
-from benchmarks.harness.course import Timeline
-from benchmarks.harness.estate import SEEDED_KINDS, Dataset, DatasetItem, ResourceTemplate, require_no_writes
+from benchmarks.harness.dataset import SEEDED_KINDS, Dataset, DatasetItem, ResourceTemplate, require_no_writes
 from benchmarks.harness.installation import USER, Installation, metric_sum, poll_until, reconcile_count
 from benchmarks.harness.report import BenchmarkReport
 from benchmarks.harness.results import RecordOption
-from freehold.kinds.account.providerconfig import DEFAULT_ACCOUNT_RATE_LIMIT
-from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import SNOWFLAKE_GROUP, VERSION
-from freehold.kinds.schema.table import TABLE
-from freehold_devstack.ports import free_ports
-from tests.integration.controllers.conftest import PASSWORD
+from benchmarks.harness.timeline import Timeline
+from freehold.api.resource import SNOWFLAKE_GROUP, VERSION
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.tables.table import TABLE
+from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT
+from freehold_devstack.base.ports import free_ports
+from tests.harness.tenants.seed import PASSWORD
 
 LABELS = {
     "mib": "MiB resident",

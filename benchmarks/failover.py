@@ -18,19 +18,19 @@ from signal import SIGKILL, SIGTERM, Signals
 import orjson
 import typer
 
-from benchmarks.harness.estate import NAMESPACE, Dataset
+from benchmarks.harness.dataset import NAMESPACE, Dataset
 from benchmarks.harness.installation import Installation, metric_sum, poll_until, wait_for_rebalance
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
-from freehold.kinds.schema.sequence import SEQUENCE
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES, Object
+from freehold.kube.sharding import ShardAssignment
 from freehold.kube.transport import build_url
-from freehold.placement import ShardAssignment
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness import chart
-from tests.harness.controllers import ControllerProcess
-from tests.harness.placement import tagged_statements
+from freehold.snowflake.kinds.tables.sequence import SEQUENCE
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes import chart
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.shard_ownership import tagged_statements
 
 REPLICAS = 3
 

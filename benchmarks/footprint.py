@@ -15,16 +15,16 @@ import orjson
 import typer
 
 from benchmarks.harness import stubs
-from benchmarks.harness.course import Timeline
-from benchmarks.harness.estate import Dataset, require_no_writes
+from benchmarks.harness.dataset import Dataset, require_no_writes
 from benchmarks.harness.installation import USER, Installation, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
+from benchmarks.harness.timeline import Timeline
 from benchmarks.harness.usage import ProcessUsage
-from freehold.generate.crd import build_crd
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import ControllerProcess
+from freehold.catalog.crd import build_crd
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.controllers import ControllerProcess
 
 
 class _ControllerWithStubs(ControllerProcess):

@@ -18,18 +18,18 @@ from dataclasses import dataclass
 
 import typer
 
-from benchmarks.harness.estate import NAMESPACE, Dataset, DatasetItem
+from benchmarks.harness.dataset import NAMESPACE, Dataset, DatasetItem
 from benchmarks.harness.installation import USER, Installation, metric_sum, poll_until, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
-from freehold_controllers.reconciler.status import is_healthy
+from freehold_controllers.common.status import is_healthy
 from freehold_devstack.pki import LocalCA
-from tests.harness.chart import register_webhook
-from tests.harness.controllers import ControllerProcess
-from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
-from tests.integration.webhook.harness import WebhookDeployment, eventually
+from tests.harness.processes.chart import register_webhook
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.webhook import WebhookDeployment, eventually
+from tests.harness.tenants.tenant import HIGH_RATE_LIMIT
 
 WARM_UP_SECONDS = 5
 """Time that a load runs before the measurement starts."""

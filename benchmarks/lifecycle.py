@@ -19,14 +19,14 @@ import yaml
 from rich.console import Console
 from rich.table import Table
 
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import WRITE_VERBS, count_requests
-from tests.harness.chart import install_without_pods
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers.conftest import PASSWORD, SEED
-from tests.integration.controllers.tenant import API, Tenant
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.seed import PASSWORD, SEED
+from tests.harness.tenants.tenant import API, Tenant
 
 OBJECTS_PER_KIND = 20
 """Number of warehouses, and of schemas in one database."""

@@ -18,16 +18,16 @@ import typer
 from rich.console import Console
 from rich.table import Table
 
-from benchmarks.endpoint import PASSWORD, SEED
+from benchmarks.emulator import PASSWORD, SEED
 from benchmarks.harness import results
 from benchmarks.harness.usage import ProcessUsage
 from benchmarks.observation import mib_per_10000_rows
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.driver import STATEMENT_TIMEOUT
-from freehold.snowflake.query_tag import session_tag
-from freehold.snowflake.session import Session
-from freehold.snowflake.settings import ConnectionSettings
-from tests.harness.endpoint import EmulatorProcess
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT
+from freehold.snowflake.client.session import Session
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.sql.query_tag import session_tag
+from tests.harness.processes.emulator import EmulatorProcess
 
 WARM_UP_SESSIONS = 20
 """Sessions that are opened before measuring, to exclude memory that all sessions share."""

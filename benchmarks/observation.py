@@ -29,31 +29,31 @@ from rich.console import Console
 from rich.progress import Progress
 from rich.table import Table
 
-from benchmarks.endpoint import IN_FLIGHT, PASSWORD, StatementClient
+from benchmarks.emulator import IN_FLIGHT, PASSWORD, StatementClient
 from benchmarks.harness import results
-from freehold import planning, slots
-from freehold.kinds.account.grantprivilegestoaccountrole import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as GRANT
-from freehold.kinds.kind import Kind
-from freehold.kinds.property import Target
-from freehold.kinds.schema.table import TABLE
-from freehold.kube.backoff import jittered
-from freehold.observation import Depth, Row
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.scopes import PAGE_SIZE, enclosing_scope
-from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.snapshots import ShowCache
-from freehold.sql import Sql
-from freehold_controllers.runtime.queue import FRESHNESS_FRACTION
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import WRITE_VERBS, count_requests
-from tests.harness.chart import install_without_pods
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers import conftest
-from tests.integration.controllers.tenant import API, Tenant
+from freehold.base.backoff import jittered
+from freehold.base.sql import Sql
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.client.show_cache import PAGE_SIZE, ShowCache, enclosing_scope
+from freehold.snowflake.kinds.grants.grant_privileges_to_account_role import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as GRANT
+from freehold.snowflake.kinds.tables.table import TABLE
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Depth, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.planner import diff
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.runtime.workqueue import FRESHNESS_FRACTION
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants import seed as tenants_seed
+from tests.harness.tenants.tenant import API, Tenant
 
 RESYNC = timedelta(minutes=5)
 INTERVALS = 4
@@ -158,11 +158,11 @@ async def _measure_client(emulator: EmulatorProcess, progress: Progress) -> dict
     tables = [TABLE.target(("D", f"S{number % 10}", f"T{number // 10}")) for number in range(10_000)]
     one_schema = [target for target in tables if target.parts[1] == "S0"]
     database, roles = (
-        slots.object_part("DATABASE", "D"),
-        (slots.object_part("ROLE", f"R{number}") for number in range(1_000)),
+        bindings.object_part("DATABASE", "D"),
+        (bindings.object_part("ROLE", f"R{number}") for number in range(1_000)),
     )
-    grants = [GRANT.target_for(slots.grant("USAGE", database, role)) for role in roles]
-    details = planning.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
+    grants = [GRANT.target_for(bindings.grant("USAGE", database, role)) for role in roles]
+    details = diff.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
     async with SnowflakeClient("bench", clock=clock) as snowflake:
         benchmark = ClientBenchmark(emulator, clock, snowflake)
         deep = [benchmark.observer(TABLE, each, "deep", details) for each in one_schema]
@@ -242,7 +242,7 @@ class ControllerBenchmark:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self._control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self._control_plane)
-        self._emulator = EmulatorProcess(folder, conftest.SEED)
+        self._emulator = EmulatorProcess(folder, tenants_seed.SEED)
         stack.callback(self._emulator.stop)
         hosts = f"--allowed-hosts={self._emulator.host}:{self._emulator.port}"
         resync = f"--resync-interval={CONTROLLER_RESYNC.total_seconds():g}"
@@ -254,7 +254,7 @@ class ControllerBenchmark:
             stack.callback(controller.kill)
         self._control_plane.kubectl("create", "namespace", "bench")
         self._tenant = Tenant(self._control_plane, self._emulator, "bench")
-        self._tenant.setup_provider("ANNA", conftest.PASSWORD)
+        self._tenant.setup_provider("ANNA", tenants_seed.PASSWORD)
         self._tenant.wait_ready("ProviderConfig", "default")
 
     def create(self) -> None:

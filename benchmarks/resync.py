@@ -12,13 +12,13 @@ from typing import Annotated
 
 import typer
 
-from benchmarks.harness.course import Timeline
-from benchmarks.harness.estate import SEEDED_KINDS, Dataset, require_no_writes
+from benchmarks.harness.dataset import SEEDED_KINDS, Dataset, require_no_writes
 from benchmarks.harness.installation import USER, Installation, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
-from freehold.kinds.resources import RESOURCES
-from tests.harness.apiserver import WRITE_VERBS, count_requests
+from benchmarks.harness.timeline import Timeline
+from freehold.catalog.registry import RESOURCES
+from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
 
 _COUNTED = ("events", "secrets", "configmaps", "rolebindings", *(each.path.plural for each in RESOURCES))
 """All resource types that a controller may write, except Leases, whose renewals do not depend on the load."""

@@ -18,13 +18,13 @@ from typing import Annotated
 
 import typer
 
-from benchmarks.harness.estate import Dataset
+from benchmarks.harness.dataset import Dataset
 from benchmarks.harness.installation import USER, Installation, wait_for_rebalance
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
-from freehold.kinds.schema.sequence import SEQUENCE
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers.tenant import HIGH_RATE_LIMIT, Tenant
+from freehold.snowflake.kinds.tables.sequence import SEQUENCE
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.tenant import HIGH_RATE_LIMIT, Tenant
 
 STATEMENT_SECONDS = 0.5
 REPLICAS = (1, 2, 3)

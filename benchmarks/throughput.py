@@ -31,18 +31,18 @@ from rich.table import Table
 
 from benchmarks.harness import results
 from benchmarks.harness.sender import SenderConfig
-from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import wait_until
-from tests.harness.chart import NAMESPACE, install_without_pods
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers import conftest
-from tests.integration.controllers.tenant import API, Tenant
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import NAMESPACE, install_without_pods
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.seed import OUTAGE_ACCOUNT, PASSWORD, SEED
+from tests.harness.tenants.tenant import API, Tenant
 
 LATENCY_SECONDS = 0.05
 RATE_LIMIT = 40
@@ -72,7 +72,7 @@ class ThroughputBenchmark:
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self.control_plane)
-        self.emulator = EmulatorProcess(self.folder, conftest.SEED)
+        self.emulator = EmulatorProcess(self.folder, SEED)
         stack.callback(self.emulator.stop)
         self.emulator.fault(".*", "delay", seconds=LATENCY_SECONDS, times=None)
 
@@ -101,7 +101,7 @@ class ThroughputBenchmark:
             ca=self.emulator.ca,
             account="FREEHOLD-DEVSTACK",
             user="ANNA",
-            password=conftest.PASSWORD,
+            password=PASSWORD,
             budget=RATE_LIMIT,
             rate=rate,
             health_port=port,
@@ -142,7 +142,7 @@ class ThroughputBenchmark:
             self._create_resources(tenant)
             async with KubeClient.from_kubeconfig(self.control_plane.kubeconfig) as kube:
                 before = await _median_change_seconds(kube, range(CHANGES))
-                self.emulator.control.freeze(conftest.OUTAGE_ACCOUNT)
+                self.emulator.control.freeze(OUTAGE_ACCOUNT)
                 self._request_reconciles(tenant)
                 during = await _median_change_seconds(kube, range(CHANGES, 2 * CHANGES))
         finally:
@@ -151,11 +151,11 @@ class ThroughputBenchmark:
 
     def _create_resources(self, tenant: Tenant) -> None:
         """Create the providers and their warehouses."""
-        tenant.setup_provider("ANNA", conftest.PASSWORD)
+        tenant.setup_provider("ANNA", PASSWORD)
         hanging = [f"silent{number}" for number in range(HANGING_PROVIDERS)]
         secret = {"secretRef": {"name": "default", "key": "password"}}
         for each in hanging:
-            tenant.apply_provider("SAM", each, account=f"FREEHOLD-{conftest.OUTAGE_ACCOUNT}", credentials=secret)
+            tenant.apply_provider("SAM", each, account=f"FREEHOLD-{OUTAGE_ACCOUNT}", credentials=secret)
         tenant.wait_ready("providerconfig", "default", *hanging)
         observe_only = {"managementPolicies": {"observeOnly": True}}
         items = [

@@ -10,7 +10,7 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.controlplane import prebuilt_binaries
+from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from release import REPOSITORY, version
 
 PACKAGES = ("shared", "webhook", "controllers")

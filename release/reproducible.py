@@ -5,7 +5,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from freehold_devstack import images
+from freehold_devstack.cluster import images
 from release import REPOSITORY
 
 _NOT_COPIED = shutil.ignore_patterns(".*", "__pycache__", "dist", "site")

@@ -12,7 +12,7 @@ import hypothesis
 import pytest
 from xdist.remote import Producer
 
-from freehold_devstack.gomodule import GoModule
+from freehold_devstack.build.gomodule import GoModule
 from tests.harness.scheduling import LongestFirst
 
 # No deadline: on a shared machine, an example's duration depends on other load.
@@ -36,7 +36,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> Longest
     return LongestFirst(config, log)
 
 
-GO_ALLOWED_DIR = Path(__file__).with_name("chaos_postgres")
+GO_ALLOWED_DIR = Path(__file__).parent / "reliability/chaos_postgres"
 """A folder that only `make chaos-postgres` runs. Its tests may use Go without the marker."""
 
 

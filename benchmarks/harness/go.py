@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from freehold_devstack import cache
-from freehold_devstack.gomodule import MODULES_DIR, GoModule
+from freehold_devstack.base import cache
+from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
 
 
 def build_program(name: str) -> Path:

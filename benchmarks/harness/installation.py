@@ -10,13 +10,13 @@ from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from freehold.placement import SHARD_COUNT
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import install_without_pods
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers.conftest import PASSWORD, SEED
-from tests.integration.controllers.tenant import Tenant
+from freehold.kube.sharding import SHARD_COUNT
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.seed import PASSWORD, SEED
+from tests.harness.tenants.tenant import Tenant
 
 USER = "ANNA"
 ROLE = "FREEHOLD"

@@ -16,21 +16,21 @@ from typing import NoReturn
 
 from pydantic import BaseModel
 
-from freehold import sql
-from freehold.health import Endpoints
-from freehold.kinds.account.providerconfig import RateLimit
+from freehold.base import sql
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES
-from freehold.snowflake.budget import RateLimits
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.settings import ConnectionSettings
-from freehold_controllers.runtime.process import Manager
+from freehold.kube.probes import Endpoints
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.rate_limiter import RateLimits
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.provider.config import RateLimit
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.runtime.manager import Manager
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.watches import Watch
-from freehold_controllers.runtime.work import Forget
-from freehold_controllers.sharing import RateLimitSharing
+from freehold_controllers.runtime.worker import Forget
+from freehold_controllers.snowflake.rate_limits import RateLimitSharing
 
 IN_FLIGHT = 16
 """Concurrent statements of a sender without a fixed rate."""

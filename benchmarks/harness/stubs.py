@@ -9,9 +9,9 @@ from typing import cast
 
 from pydantic import create_model
 
-from freehold.kinds import registry
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import Kind
+from freehold.snowflake.kinds import registry
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
 
 KIND_COUNT = 90
 
@@ -26,4 +26,4 @@ STUBS = tuple(map(_stub, range(KIND_COUNT - len(registry.KINDS)), cycle(registry
 if __name__ == "__main__":
     # Must run before the controller's modules import KINDS.
     registry.KINDS = {**registry.KINDS, **{kind.name: kind for kind in STUBS}}
-    importlib.import_module("freehold_controllers.schema.main").schema_main()
+    importlib.import_module("freehold_controllers.snowflake.main").schema_main()

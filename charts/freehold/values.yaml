@@ -1,4 +1,4 @@
-# Generated from shared/src/freehold/generate/values.py by `make generate`; never edited by hand.
+# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
 
 # Namespaces whose resources are worked on; all by default. No two releases work in one namespace: the controllers of
 # whichever came later don't get ready, and say so.

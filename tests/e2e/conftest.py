@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold_devstack import prerequisites
+from freehold_devstack.base import prerequisites
+from freehold_devstack.base.errors import MissingPrerequisiteError
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.demo.environment import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import SnowflakeDemo, start_cluster_demo
-from freehold_devstack.errors import MissingPrerequisiteError
-from freehold_devstack.prerequisites import Tier
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

@@ -3,9 +3,11 @@
 Tests can build their own prerequisites, but that would take CPU from the clusters of concurrent tests.
 """
 
-from freehold_devstack import addons, build, cnpg_images, images, prerequisites
-from freehold_devstack.errors import exit_on_error
-from freehold_devstack.prerequisites import Tier
+from freehold_devstack.base import prerequisites
+from freehold_devstack.base.errors import exit_on_error
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.build import programs
+from freehold_devstack.cluster import addons, cnpg_images, images
 from release import REPOSITORY
 
 OLD_VERSION = "0.0.1"
@@ -16,7 +18,7 @@ def main() -> None:
     """Build everything that is not in the cache."""
     with exit_on_error():
         prerequisites.ensure(Tier.CLUSTER)
-        images.pause_image(build.ensure())
+        images.pause_image(programs.ensure())
         prerequisites.ensure_promtool()
         addons.ensure_coredns()
         cnpg_images.ensure()

@@ -10,8 +10,8 @@ from typing import Any
 
 import yaml
 
-from freehold_devstack.cluster import Cluster
-from freehold_devstack.processes import wait_until
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.cluster import Cluster
 
 FOLDER = Path(__file__).parents[2] / "docs/scenarios/analytics-platform"
 SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"

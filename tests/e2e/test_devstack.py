@@ -16,10 +16,11 @@ from urllib.parse import urlsplit
 import pytest
 import yaml
 
-from freehold_devstack import cgroups, images
-from freehold_devstack.cluster import Cluster
-from freehold_devstack.processes import ProcessId, wait_until
-from freehold_devstack.state import InstanceState
+from freehold_devstack.base import cgroups
+from freehold_devstack.base.processes import ProcessId, wait_until
+from freehold_devstack.cluster import images
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.cluster.state import InstanceState
 
 IMAGE = "devstack/pause:1"
 
@@ -111,7 +112,7 @@ def cluster() -> Iterator[Cluster]:
 def owned_cluster() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
     """A cluster with a pod, and the separate process that owns it, in its own process group."""
     program = (
-        "import signal, sys; from freehold_devstack.cluster import Cluster\n"
+        "import signal, sys; from freehold_devstack.cluster.cluster import Cluster\n"
         # Background jobs of a shell script ignore SIGINT, and their children inherit that.
         "signal.signal(signal.SIGINT, signal.default_int_handler)\n"
         "with Cluster() as own: print(own.name, flush=True); sys.stdin.read()"

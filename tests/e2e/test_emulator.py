@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 import urllib3
 
-from freehold_devstack import addons, images
+from freehold_devstack.cluster import addons, images
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM_NAMESPACE
-from freehold_devstack.demo.stage import SnowflakeDemo
+from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL
-from tests.harness.controllers import BIN
+from tests.harness.processes.controllers import BIN
 
 TIMEOUT_SECONDS = 300
 """Timeout of every wait, sized for a busy machine."""

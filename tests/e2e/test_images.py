@@ -10,7 +10,7 @@ from typing import IO, Any
 import pytest
 from packaging.utils import canonicalize_name
 
-from freehold_devstack import images
+from freehold_devstack.cluster import images
 from release import REPOSITORY, version
 from tests.e2e.prepare import OLD_VERSION
 

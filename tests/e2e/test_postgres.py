@@ -7,11 +7,11 @@ from dataclasses import dataclass, field, replace
 
 import pytest
 
-from freehold_devstack.demo.postgres import story
-from freehold_devstack.demo.postgres.stage import PostgresDemo, start_postgres_demo
-from freehold_devstack.demo.postgres.story import STEPS, Step
+from freehold_devstack.demo.postgres import steps
+from freehold_devstack.demo.postgres.environment import PostgresDemo, start_postgres_demo
+from freehold_devstack.demo.postgres.steps import STEPS, Step
 from freehold_devstack.demo.screen import Screen
-from tests.harness.real_postgres import WRONG_PASSWORD, PostgresTenant
+from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
 
 ALLOWED_ROLES = {
     "TABLE visits; TABLE reports.daily": {"admin", "rw", "ro"},
@@ -58,7 +58,7 @@ def progress() -> Iterator[DemoProgress]:
 @pytest.fixture(scope="module")
 def demo_with_tables(progress: DemoProgress) -> PostgresDemo:
     """One server with two databases, and tables created after the privileges were granted."""
-    demo = progress.run_through(story.declare)
+    demo = progress.run_through(steps.declare)
     tables = "CREATE TABLE visits (id serial); CREATE TABLE reports.daily (id serial)"
     demo.sql(demo.login("shop", "app-analytics", "admin"), tables)
     return demo
@@ -86,19 +86,19 @@ def test_pooler_accepts_only_the_roles_own_password(demo_with_tables: PostgresDe
 
 
 def test_second_owner_is_rejected(progress: DemoProgress) -> None:
-    progress.run_through(story.reject_second_owner)
+    progress.run_through(steps.reject_second_owner)
 
 
 def test_application_logs_in_with_generated_secret(progress: DemoProgress) -> None:
-    progress.run_through(story.log_in)
+    progress.run_through(steps.log_in)
 
 
 def test_drift_is_corrected(progress: DemoProgress) -> None:
-    progress.run_through(story.correct_drift)
+    progress.run_through(steps.correct_drift)
 
 
 def test_clone_of_running_cluster_has_its_data_but_not_its_passwords(progress: DemoProgress) -> None:
-    progress.run_through(story.log_in).run_step(clone_cluster)
+    progress.run_through(steps.log_in).run_step(clone_cluster)
 
 
 def clone_cluster(demo: PostgresDemo) -> None:
@@ -133,8 +133,8 @@ def clone_cluster(demo: PostgresDemo) -> None:
 
 
 def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(progress: DemoProgress) -> None:
-    progress.run_through(story.kill_node)
+    progress.run_through(steps.kill_node)
 
 
 def test_deletion_drops_only_owned_objects(progress: DemoProgress) -> None:
-    progress.run_through(story.delete)
+    progress.run_through(steps.delete)

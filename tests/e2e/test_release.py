@@ -22,19 +22,19 @@ import urllib3
 import yaml
 
 from freehold.kube.objects import Object
-from freehold.placement import SHARD_COUNT, ShardAssignment
-from freehold_devstack import images
-from freehold_devstack.api import Manifest
+from freehold.kube.sharding import SHARD_COUNT, ShardAssignment
+from freehold_devstack.cluster import images
+from freehold_devstack.cluster.api import Manifest
 from freehold_devstack.demo.account import USER
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM_NAMESPACE
+from freehold_devstack.demo.environment import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import SnowflakeDemo, start_cluster_demo
 from release import version
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
 from tests.e2e.prepare import OLD_VERSION
-from tests.harness.apiserver import denial_message
-from tests.harness.controllers import BIN
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.controllers import BIN
 
 TEAM = "team-b"
 DOMAINS = ("account", "schema", "postgres")

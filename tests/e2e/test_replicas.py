@@ -12,22 +12,22 @@ from dataclasses import dataclass, field
 import pytest
 import yaml
 
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
-from freehold.placement import SHARD_COUNT
+from freehold.kube.sharding import SHARD_COUNT
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.demo import account
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.environment import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import SnowflakeDemo, start_cluster_demo
-from freehold_devstack.snowflake.control_client import ControlClient
-from freehold_devstack.snowflake.journal import OK
-from tests.chaos.waiting import eventually, until
+from freehold_devstack.snowflake.engine.journal import OK
+from freehold_devstack.snowflake.server.control_client import ControlClient
 from tests.e2e.scenario import Scenario
-from tests.harness import placement
-from tests.harness.leases import latest_assignment, record_leases
-from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
-from tests.soak.people import ready_condition
+from tests.harness import shard_ownership
+from tests.harness.lease_history import latest_assignment, record_leases
+from tests.harness.polling import eventually, until
+from tests.harness.tenants.tenant import HIGH_RATE_LIMIT
+from tests.reliability.soak.users import ready_condition
 
 TIMEOUT_SECONDS = 300
 """Timeout of every wait, sized for a busy machine."""
@@ -95,7 +95,7 @@ class Replicas:
     demo: SnowflakeDemo
     kube: KubeClient
     snowflake: ControlClient
-    history: list[placement.LeaseVersion]
+    history: list[shard_ownership.LeaseVersion]
     since: int
     applied: list[str] = field(default_factory=list)
 
@@ -145,7 +145,7 @@ class Replicas:
         async def all_working() -> bool:
             creates = await asyncio.to_thread(self.snowflake.statements, "^CREATE", since=since, outcome=OK)
             assignment = latest_assignment(self.history, CONTROLLER)
-            epochs = {epoch for _, _, (_, _, epoch) in placement.tagged_statements(creates)}
+            epochs = {epoch for _, _, (_, _, epoch) in shard_ownership.tagged_statements(creates)}
             active_replicas = {owner.replica for owner in assignment.owners.values() if owner.epoch in epochs}
             return len(assignment.owners) == SHARD_COUNT and len(assignment.replicas) == len(active_replicas) == count
 
@@ -153,11 +153,11 @@ class Replicas:
 
     def verify_journal(self) -> None:
         """Assert that no statement was sent by a former shard owner, and that each object was created once."""
-        assert not placement.violations(self.snowflake.since(self.since), self.history)
+        assert not shard_ownership.violations(self.snowflake.since(self.since), self.history)
         creates = self.snowflake.statements("^CREATE", since=self.since, outcome=OK)
-        assert sorted(each.form.name[-1] for each, _, _ in placement.tagged_statements(creates) if each.form) == sorted(
-            self.applied
-        )
+        assert sorted(
+            each.form.name[-1] for each, _, _ in shard_ownership.tagged_statements(creates) if each.form
+        ) == sorted(self.applied)
 
 
 @pytest.fixture

@@ -8,11 +8,11 @@ from functools import partial
 
 import pytest
 
-from freehold_devstack.api import Manifest
-from freehold_devstack.demo.stage import SnowflakeDemo
+from freehold_devstack.cluster.api import Manifest
+from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
-from tests.harness.apiserver import denial_message
+from tests.harness.processes.apiserver import denial_message
 
 SYSTEM_NAMESPACE = "freehold-system"
 TEAM = "team-a"

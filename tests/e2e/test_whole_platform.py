@@ -6,14 +6,14 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold.kinds.registry import KINDS
-from freehold.role_script import AbsenceProof, required_grants
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
+from freehold_devstack.base.processes import wait_until
 from freehold_devstack.demo.account import DemoAccount
-from freehold_devstack.demo.stage import SnowflakeDemo
-from freehold_devstack.processes import wait_until
+from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.scenario import Scenario, scenario_manifests, setup_manifests, shuffled
-from tests.integration.controllers.tenant import HIGH_RATE_LIMIT
+from tests.harness.tenants.tenant import HIGH_RATE_LIMIT
 
 ADMIN = "ACCOUNTADMIN"
 SYSTEM_NAMESPACE = "freehold-system"

@@ -30,8 +30,8 @@ SLOW_GROUPS = (
     "tests/integration/chart",
     "tests/integration/runtime",
     "tests/integration",
-    "tests/model/test_model.py",
-    "tests/endpoint/test_statements.py",
+    "tests/reliability/model/test_model.py",
+    "tests/devstack/snowflake/sql/test_statements.py",
     "tests/properties",
 )
 """Prefixes of the groups that take long, in the order in which they start. All other groups fill the remaining time."""

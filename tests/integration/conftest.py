@@ -5,15 +5,13 @@ from __future__ import annotations
 import os
 import secrets
 from http import HTTPStatus
-from pathlib import Path
 
 import pytest
 import yaml
 
-from freehold_devstack.api import ApiError
-from freehold_devstack.controlplane import ControlPlane
-
-CRDS = (Path(__file__).parents[2] / "crds").resolve()  # kubectl does not follow symlinks
+from freehold_devstack.cluster.api import ApiError
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.paths import CRDS
 
 
 @pytest.fixture(scope="session")

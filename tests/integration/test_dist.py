@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.cluster.controlplane import ControlPlane
 from release import dist, version
 
 

@@ -12,16 +12,16 @@ from typing import Annotated, NoReturn
 
 import typer
 
-from freehold_devstack import images as container_images
-from freehold_devstack.cluster import Cluster
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.base.errors import COMMAND, DevstackError, exit_on_error
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.base.processes import ProcessId
+from freehold_devstack.base.progress import console
+from freehold_devstack.cluster import images as container_images
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.instance import list_instances, select_instance, stop_instances
 from freehold_devstack.demo import account
-from freehold_devstack.errors import COMMAND, DevstackError, exit_on_error
-from freehold_devstack.instance import list_instances, select_instance, stop_instances
-from freehold_devstack.prerequisites import Tier
-from freehold_devstack.processes import ProcessId
-from freehold_devstack.progress import console
-from freehold_devstack.snowflake.control_client import ControlApiError, ControlClient
+from freehold_devstack.snowflake.server.control_client import ControlApiError, ControlClient
 
 app = typer.Typer(
     help="Real Kubernetes on this machine, and a Snowflake endpoint, for Freehold's demo and tests.",

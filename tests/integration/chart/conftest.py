@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import FIRST_REVISION, USER_CA, WITH_CRDS, WITHOUT_CRDS, Release
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import FIRST_REVISION, USER_CA, WITH_CRDS, WITHOUT_CRDS, Release
 
 PROVIDED_CERTIFICATE_VALUES = (
     *("certificates.mode=provided", "certificates.secretName=freehold-webhook"),

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from freehold_devstack.api import Manifest
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import denial_message
-from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import READY_SECONDS, Release, service_account, webhook_process
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.api import Manifest
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import READY_SECONDS, Release, service_account, webhook_process
 
 DATABASE = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/databases/scope"
 GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"

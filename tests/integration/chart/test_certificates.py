@@ -13,10 +13,11 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.verification import PolicyBuilder, Store
 
+from freehold_devstack.base.processes import wait_until
 from freehold_devstack.pki import LocalCA
-from freehold_devstack.processes import wait_until
-from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
+from tests.integration.chart.helpers.certificates import ca_bundle, secret_data
 
 CA_SECRET = "freehold-webhook-authority"
 SELF_MANAGED = "certificates.mode=selfManaged"
@@ -29,17 +30,6 @@ def issued(default_release: Release) -> Release:
         *("wait", "--namespace", NAMESPACE, "--for=condition=Ready", "certificate/freehold-webhook", "--timeout=60s")
     )
     return default_release
-
-
-def secret_data(release: Release, name: str) -> dict[str, bytes]:
-    data = release.api().request("GET", f"/api/v1/namespaces/{NAMESPACE}/secrets/{name}").json()["data"]
-    return {key: base64.b64decode(value) for key, value in data.items()}
-
-
-def ca_bundle(release: Release) -> bytes:
-    """Return the CA bundle of the ValidatingWebhookConfiguration."""
-    [webhook] = release.get("validatingwebhookconfiguration", "freehold")["webhooks"]
-    return base64.b64decode(webhook["clientConfig"]["caBundle"])
 
 
 @pytest.mark.go

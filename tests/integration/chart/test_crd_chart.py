@@ -12,8 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.harness.chart import CHART, REGISTRY
-from tests.integration.chart.release import FIRST_REVISION, ROOT, Release
+from tests.harness.paths import ROOT
+from tests.harness.processes.chart import CHART, REGISTRY
+from tests.harness.processes.helm_release import FIRST_REVISION, Release
 
 SUBCHART = "charts/freehold-crds"
 CRD_COUNT = 150

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.harness.chart import CHART, REGISTRY, parse_manifests
-from tests.integration.chart.release import Release
+from tests.harness.processes.chart import CHART, REGISTRY, parse_manifests
+from tests.harness.processes.helm_release import Release
 
 UNSET = ",".join(f"webhook.{each}=null" for each in ("resources", "securityContext", "podSecurityContext"))
 

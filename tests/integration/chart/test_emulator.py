@@ -14,9 +14,9 @@ import yaml
 
 from freehold_devstack.pki import LocalCA
 from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfigManager
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
-from tests.integration.chart.release import Release
-from tests.integration.chart.test_rendering import containers, of_kind
+from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.harness.processes.helm_release import Release
+from tests.integration.chart.helpers.manifests import containers, of_kind
 
 TEAM = "emulated"
 ENABLED = ("crds.enabled=false", "emulator.enabled=true")

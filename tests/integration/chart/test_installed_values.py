@@ -19,13 +19,13 @@ from pathlib import Path
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from freehold_controllers.reconciler.finalizer import IN_USE
-from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import wait_until
-from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.chart.release import (
+from freehold_controllers.common.finalizers import IN_USE
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.helm_release import (
     COMPONENTS,
     READY_SECONDS,
     USER_CA,
@@ -33,11 +33,11 @@ from tests.integration.chart.release import (
     service_account,
     webhook_process,
 )
-from tests.integration.chart.test_certificates import ca_bundle, secret_data
-from tests.integration.chart.test_permissions import READ, permissions
-from tests.integration.chart.test_rendering import containers
-from tests.integration.chart.test_two_releases import PASSWORD, SEED, creators
-from tests.integration.controllers.tenant import DEADLINE, Tenant
+from tests.harness.tenants.tenant import DEADLINE, Tenant
+from tests.integration.chart.helpers.account import PASSWORD, SEED, creators
+from tests.integration.chart.helpers.certificates import ca_bundle, secret_data
+from tests.integration.chart.helpers.manifests import containers
+from tests.integration.chart.helpers.rbac import READ, permissions
 
 TEAM = "tuned"
 RATE = 4

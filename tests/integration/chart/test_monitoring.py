@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.generate.dashboards import DASHBOARDS, NON_FAILURE_REASONS
-from freehold.placement import SHARD_COUNT
-from freehold_devstack import prerequisites
-from tests.harness.chart import CHART
-from tests.integration.chart.release import ROOT
+from freehold.kube.sharding import SHARD_COUNT
+from freehold_devstack.base import prerequisites
+from release.generate.dashboards import DASHBOARDS, NON_FAILURE_REASONS
+from tests.harness.paths import ROOT
+from tests.harness.processes.chart import CHART
 
 ALERTS = CHART / "files/alerts.yaml"
 RULES = [rule for group in yaml.safe_load(ALERTS.read_text())["groups"] for rule in group["rules"]]

@@ -7,20 +7,27 @@ from itertools import product
 
 import pytest
 
-from freehold.kinds.kind import Domain
-from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
-from freehold.postgres.common import POSTGRES_GROUP
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import denial_message
-from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import CLAIMS, GROUPS, Release, service_account
+from freehold.api.resource import Domain
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.postgres.api.common import POSTGRES_GROUP
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import CLAIMS, GROUPS, Release, service_account
+from tests.integration.chart.helpers.rbac import (
+    EDIT,
+    EVENTS,
+    LEASES,
+    READ,
+    Permission,
+    baseline_permissions,
+    freehold_verbs,
+    peer_lease_permissions,
+    permissions,
+)
 
-READ = {"get", "list", "watch"}
-EDIT = {"create", "update", "patch", "delete", "deletecollection"}
 NAMESPACE_LABELS = {("", "namespaces", "get")}
 NAMESPACES = {("", "namespaces", verb) for verb in READ}
-EVENTS = {("events.k8s.io", "events", verb) for verb in ("create", "patch")}
-LEASES = {("coordination.k8s.io", "leases", verb) for verb in ("get", "list", "watch", "create", "update", "delete")}
 SECRETS = {("", "secrets", verb) for verb in (*READ, "patch")} | {
     ("rbac.authorization.k8s.io", "rolebindings/freehold-secrets", verb) for verb in ("get", "patch")
 }
@@ -29,9 +36,6 @@ OWN_CONFIGURATION = {("admissionregistration.k8s.io", "validatingwebhookconfigur
 USER_RESOURCES = {each.path.plural for each in RESOURCES} - {"claims"}
 
 AGGREGATION_TIMEOUT_SECONDS = 30.0
-
-Permission = tuple[str, str, str]
-"""API group, resource (`resource/name` if the rule names an object) and verb."""
 
 
 def crd_permissions(domain: Domain) -> set[Permission]:
@@ -48,36 +52,9 @@ def crd_permissions(domain: Domain) -> set[Permission]:
     }
 
 
-def peer_lease_permissions(domain: Domain) -> set[Permission]:
-    """Return the permission that a controller needs to detect other releases."""
-    return {("coordination.k8s.io", f"leases/freehold-{domain.value}", "list")}
-
-
-def permissions(release: Release, user: str, namespace: str) -> set[Permission]:
-    """Return a user's permissions in a namespace, including cluster-wide permissions."""
-    return {
-        (group, f"{resource}/{name}" if name else resource, verb)
-        for rule in release.rules(user, namespace)
-        for group in rule["apiGroups"]
-        for resource in rule["resources"]
-        for name in rule.get("resourceNames") or [""]
-        for verb in rule["verbs"]
-    }
-
-
-def freehold_verbs(granted: set[Permission], resource: str) -> set[str]:
-    """Return the verbs granted on a resource in Freehold's API groups."""
-    return {verb for group, name, verb in granted if group in GROUPS and name == resource}
-
-
 def freehold_permissions(release: Release, user: str, namespace: str) -> set[tuple[str, str]]:
     """Return a user's (resource, verb) pairs in Freehold's API groups."""
     return {(name, verb) for group, name, verb in permissions(release, user, namespace) if group in GROUPS}
-
-
-def baseline_permissions(release: Release, namespace: str) -> set[Permission]:
-    """Return the permissions that every service account has."""
-    return permissions(release, f"system:serviceaccount:{NAMESPACE}:default", namespace)
 
 
 @pytest.mark.parametrize(

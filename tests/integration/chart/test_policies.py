@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from freehold.kinds.kind import Domain
-from freehold_devstack.api import ApiClient, Manifest
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import denial_message
-from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, service_account
+from freehold.api.resource import Domain
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.api import ApiClient, Manifest
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.helm_release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, service_account
 
 ADMINISTRATOR = "alice"
 EDITOR = "eve"

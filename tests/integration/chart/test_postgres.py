@@ -6,13 +6,14 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold.kinds.kind import Domain
-from freehold.postgres.cluster import CLUSTER
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold.postgres.database import DATABASE
-from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import GROUPS, Release, service_account
-from tests.integration.chart.test_permissions import (
+from freehold.api.resource import Domain
+from freehold.postgres.api.cluster import CLUSTER
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from freehold.postgres.api.database import DATABASE
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import GROUPS, Release, service_account
+from tests.integration.chart.helpers.manifests import containers, of_kind
+from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
     LEASES,
@@ -22,7 +23,6 @@ from tests.integration.chart.test_permissions import (
     peer_lease_permissions,
     permissions,
 )
-from tests.integration.chart.test_rendering import containers, of_kind
 
 POSTGRES_ENABLED = "postgres.enabled=true"
 CHILD_PERMISSIONS = {

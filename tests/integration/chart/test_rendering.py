@@ -9,21 +9,13 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.claim_contest import ROLLBACK_TIMEOUT_SECONDS
+from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
-from tests.harness.apiserver import denial_message
-from tests.harness.chart import CHART, NAMESPACE, parse_manifests
-from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
-
-
-def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
-    return [manifest for manifest in manifests if manifest["kind"] == kind]
-
-
-def containers(manifests: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
-    """Return the containers of all Deployments by name."""
-    templates = (deployment["spec"]["template"]["spec"] for deployment in of_kind(manifests, "Deployment"))
-    return {container["name"]: container for template in templates for container in template["containers"]}
+from tests.harness.paths import ROOT
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import CHART, NAMESPACE, parse_manifests
+from tests.harness.processes.helm_release import WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
+from tests.integration.chart.helpers.manifests import containers, of_kind
 
 
 def test_helm_lint_passes(release: Release) -> None:

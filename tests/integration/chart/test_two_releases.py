@@ -6,29 +6,19 @@ release does not start reconciling.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 import pytest
 
-from freehold_devstack.processes import wait_until
-from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.chart.release import WITH_CRDS, Release
-from tests.integration.controllers.tenant import DEADLINE, Tenant
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.helm_release import WITH_CRDS, Release
+from tests.harness.tenants.tenant import DEADLINE, Tenant
+from tests.integration.chart.helpers.account import PASSWORD, SEED, creators
 
-PASSWORD = "correct horse battery staple"
-SEED = {
-    "accounts": [
-        {
-            "roles": {"FREEHOLD": {"granted_to": ["SYSADMIN"]}},
-            "users": {"ANNA": {"password": PASSWORD, "roles": ["FREEHOLD"], "default_role": "FREEHOLD"}},
-            "statements": ["GRANT CREATE DATABASE, RESOLVE ALL ON ACCOUNT TO ROLE FREEHOLD"],
-        }
-    ]
-}
 FULLNAME = "second-freehold"
 """Name prefix of the second release's objects."""
 
@@ -95,12 +85,6 @@ def installations(
     finally:
         for each in both:
             each.controller.kill()
-
-
-def creators(emulator: EmulatorProcess, database: str) -> set[str]:
-    """Return the IDs of the installations that sent CREATE for a database."""
-    sent = (entry for entry in emulator.since() if entry.text.startswith(f'CREATE DATABASE "{database}"'))
-    return {json.loads(entry.query_tag)["freehold"] for entry in sent}
 
 
 def event_messages(reason: str, team: Tenant) -> set[str]:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from freehold_devstack.processes import wait_until
-from tests.harness.apiserver import denial_message
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY
-from tests.integration.chart.release import WITH_CRDS, Release
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY
+from tests.harness.processes.helm_release import WITH_CRDS, Release
 
 API = "snowflake.freehold.dev/v1alpha1"
 

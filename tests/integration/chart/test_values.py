@@ -12,13 +12,13 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.generate.chart import walk
-from freehold.generate.values import Values
-from freehold_devstack.controlplane import prebuilt_binaries
-from freehold_devstack.gomodule import MODULES_DIR, GoModule
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
-from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, builtin_manifests
-from tests.integration.chart.test_rendering import containers, of_kind
+from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
+from freehold_devstack.cluster.controlplane import prebuilt_binaries
+from release.generate.chart import walk
+from release.generate.chart_values import Values
+from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.harness.processes.helm_release import COMPONENTS, WITHOUT_CRDS, Release, builtin_manifests
+from tests.integration.chart.helpers.manifests import containers, of_kind
 
 OPERATOR = GoModule(
     MODULES_DIR / "prometheus-operator", "Prometheus operator", "github.com/prometheus-operator/prometheus-operator", ()

@@ -15,17 +15,18 @@ import psutil
 import pytest
 import yaml
 
-from freehold_devstack import cache, conda
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.base import cache
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.build import conda
+from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.demo.account import DemoAccount, ready_file
 from freehold_devstack.demo.base import REPOSITORY
+from freehold_devstack.demo.environment import SnowflakeDemo
+from freehold_devstack.demo.runner import NAME
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.stage import SnowflakeDemo
-from freehold_devstack.demo.story import CLEANUP_STEPS
-from freehold_devstack.demo.telling import NAME
-from freehold_devstack.processes import wait_until
-from freehold_devstack.snowflake.control_client import ControlClient
-from tests.harness.pages import DOCS, fenced_blocks
+from freehold_devstack.demo.steps import CLEANUP_STEPS
+from freehold_devstack.snowflake.server.control_client import ControlClient
+from tests.harness.doc_examples import DOCS, fenced_blocks
 
 DEADLINE = 600
 

@@ -13,15 +13,15 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.ports import free_ports
-from freehold_devstack.processes import wait_until
-from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import BIN, ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.chart.release import Release, webhook_process
-from tests.integration.controllers.conftest import PASSWORD, SEED
-from tests.integration.controllers.tenant import DEADLINE, Tenant
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.controllers import BIN, ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.helm_release import Release, webhook_process
+from tests.harness.tenants.seed import PASSWORD, SEED
+from tests.harness.tenants.tenant import DEADLINE, Tenant
 
 CONFIGURATION = "validatingwebhookconfiguration/freehold"
 

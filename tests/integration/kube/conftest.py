@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from freehold.kube.client import KubeClient
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.cluster.controlplane import ControlPlane
 
 
 @pytest.fixture

@@ -9,19 +9,16 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
+from tests.integration.kube.provider_configs import CREDENTIALS, KEY_PAIR, dry_run_provider_config
 
-CREDENTIALS = {"secretRef": {"name": "snowflake", "key": "private_key.pem"}}
 OAUTH = {
     "clientId": "freehold",
     "clientSecretRef": {"name": "snowflake", "key": "client_secret"},
     "tokenRequestURL": "https://idp.example.com/oauth2/token",
 }
 PROXY = {"host": "proxy.example.com", "port": 3128}
-
-KEY_PAIR = {"authenticationType": "KeyPair", "user": "FREEHOLD", "credentials": CREDENTIALS}
 CLIENT = {"authenticationType": "OAuthClientCredentials", "oauth": OAUTH}
 WORKLOAD = {"authenticationType": "WorkloadIdentity"}
 
@@ -85,17 +82,6 @@ INVALID = {
 
 
 GUIDE = Path(__file__).parents[3] / "docs/guides/authentication.md"
-
-
-async def dry_run_provider_config(kube: KubeClient, spec: dict[str, Any]) -> None:
-    path = PROVIDER_CONFIG.path
-    manifest = {
-        "apiVersion": path.api_version,
-        "kind": path.kind,
-        "metadata": {"name": "default"},
-        "spec": {"account": "ACME-MAIN", **spec},
-    }
-    await kube.create(path, manifest, "default", dry_run=True)
 
 
 @pytest.mark.parametrize("spec", VALID.values(), ids=VALID)

@@ -6,15 +6,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from freehold.claim_contest import Acquired, acquire, acquire_all
-from freehold.claim_store import ClaimStore
-from freehold.claims import Holder, OwnershipProof, new_claim
-from freehold.datatypes import signature
-from freehold.identity import Binding, Identity, Name
+from freehold.base.identity import Binding, Identity, Name
+from freehold.claims.acquire import Acquired, acquire, acquire_all
+from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.store import ClaimStore
 from freehold.kube import errors
 from freehold.kube.client import KubeClient
-from freehold.slots import grant, object_part
-from freehold_devstack.controlplane import ControlPlane
+from freehold.snowflake.sql.bindings import grant, object_part
+from freehold.snowflake.sql.datatypes import signature
+from freehold_devstack.cluster.controlplane import ControlPlane
 
 LONG = "\U0001f9ca" * 255
 

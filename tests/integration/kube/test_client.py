@@ -15,13 +15,13 @@ import pytest
 from kubernetes_asyncio.config import incluster_config
 from yarl import URL
 
-from freehold.claims import CLAIM
-from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
+from freehold.claims.model import CLAIM
 from freehold.kube import errors
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES, SECRETS
-from freehold_devstack.controlplane import ControlPlane
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_devstack.cluster.controlplane import ControlPlane
 
 WAREHOUSES = KINDS["Warehouse"].resource.path
 

@@ -6,7 +6,7 @@ import pytest
 
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
-from tests.integration.kube.test_authentication_types import KEY_PAIR, dry_run_provider_config
+from tests.integration.kube.provider_configs import KEY_PAIR, dry_run_provider_config
 
 VALID = [
     {"resyncInterval": "10s", "deepResyncInterval": "1m"},

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import aiohttp
 
-from freehold.health import Endpoints, serve_health
 from freehold.kube.client import KubeClient
-from freehold_devstack.controlplane import ControlPlane
+from freehold.kube.probes import Endpoints, serve_health
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
-from freehold_devstack.ports import free_ports
 
 
 async def test_metrics_require_authorization_and_probes_do_not(

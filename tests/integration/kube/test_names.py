@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
+from freehold.snowflake.kinds.registry import KINDS
 
 ROLES = KINDS["AccountRole"].resource.path
 

@@ -9,13 +9,13 @@ from typing import Any, Literal, get_args, get_origin
 import pytest
 import yaml
 
-from freehold.kinds.common import Status
-from freehold.kinds.model import Model, nested_model
-from freehold.kinds.resource import Resource
-from freehold.kinds.resources import RESOURCES
+from freehold.api.common import Status
+from freehold.api.model import Model, nested_model
+from freehold.api.resource import Resource
+from freehold.catalog.registry import RESOURCES
 from freehold.kube.client import KubeClient
-from freehold.postgres.recovery import RecoveryTarget
-from freehold_controllers.reconciler.status import write
+from freehold.postgres.api.recovery import RecoveryTarget
+from freehold_controllers.common.status import write
 
 SAMPLES = Path(__file__).parents[3] / "docs/samples"
 TIME = "2026-11-30T12:00:00Z"

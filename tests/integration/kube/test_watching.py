@@ -12,18 +12,17 @@ from contextlib import ExitStack, aclosing, asynccontextmanager
 import pytest
 from yarl import URL
 
-from freehold.kinds.resource import ResourceType
-from freehold.kube.backoff import Backoff
+from freehold.api.resource import ResourceType
+from freehold.base.backoff import Backoff
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Gone, NotServed, TooManyRequests
+from freehold.kube.informer import Reflector
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
-from freehold.kube.reflector import Reflector
 from freehold.kube.transport import build_url
-from freehold.metrics import REGISTRY
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.etcd import EtcdClient
-from tests.unit.kube.script import until
-from tests.unit.kube.test_reflector import ReflectorListener
+from freehold.telemetry.metrics import REGISTRY
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.fakes.scripted_api import ReflectorListener, until
+from tests.harness.processes.etcd import EtcdClient
 
 DEADLINE = 90.0
 FLOW_CONTROL = "flowcontrol.apiserver.k8s.io"
@@ -170,7 +169,7 @@ async def test_list_restarts_when_continue_token_expires(
             EtcdClient(control_plane).compact()
         seen.change(before, after)
 
-    monkeypatch.setattr("freehold.kube.reflector._PAGE_SIZE", 1)
+    monkeypatch.setattr("freehold.kube.informer._PAGE_SIZE", 1)
     seen = ReflectorListener()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=compact_after_first_page)
     await create_events(kube, namespace, "abc")

@@ -9,12 +9,11 @@ from dataclasses import replace
 import psycopg
 import pytest
 
-from freehold.postgres.access import DatabaseAccess, revoke_connect_statement, role_cleanup_statements
-from freehold.postgres.catalogue import METRICS_ROLE, Catalog, PrivilegeRow, build_privileges_query
-from freehold.postgres.removal import drop_database_statements, drop_role_statement
-from freehold.postgres.sweep import LOGIN_ROLES_QUERY as LOGINS
-from freehold.postgres.sweep import LoginRole, sweep_statements
-from tests.harness.postgres import NO_SESSION, SUCCESS, PostgresServer, PsqlError, quoted, run_postgres
+from freehold.postgres.sql.catalog import METRICS_ROLE, Catalog, PrivilegeRow, build_privileges_query
+from freehold.postgres.sql.privileges import DatabaseAccess, revoke_connect_statement, role_cleanup_statements
+from freehold.postgres.sql.statements import LOGIN_ROLES_QUERY as LOGINS
+from freehold.postgres.sql.statements import LoginRole, drop_database_statements, drop_role_statement, sweep_statements
+from tests.harness.processes.postgres import NO_SESSION, SUCCESS, PostgresServer, PsqlError, quoted, run_postgres
 
 NAMES = {"plain": "{}", "quotes": "x\"{}'; --", "unicode": "Ünïcode 😀 {}", "longest": "{:x<63}"}
 

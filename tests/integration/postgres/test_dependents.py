@@ -9,9 +9,9 @@ import pytest
 
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES, Key, Object
-from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold_controllers.postgres.dependents import list_cluster_databases
-from freehold_devstack.controlplane import ControlPlane
+from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold_controllers.postgres.watches import list_cluster_databases
+from freehold_devstack.cluster.controlplane import ControlPlane
 
 
 @pytest.mark.parametrize("selectable", [True, False])

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from freehold.postgres.phases import PHASE_MAPPINGS
-from freehold_devstack import cnpg
+from freehold.postgres.cnpg.phases import PHASE_MAPPINGS
+from freehold_devstack.cluster import cnpg
 
 PHASE_CONSTANT = re.compile(r'^\s*(Phase\w+) = ("[^"]*")$', re.MULTILINE)
 """Matches a phase constant in the API package."""

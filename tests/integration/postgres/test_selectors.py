@@ -8,9 +8,9 @@ import sys
 from pathlib import Path
 
 from freehold.kube.objects import CONFIG_MAPS, SECRETS
-from freehold_controllers.postgres.routing import LABEL_SELECTORS
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.processes import wait_until
+from freehold_controllers.postgres.watches import LABEL_SELECTORS
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
 
 LISTENER = """
 import asyncio, sys

@@ -9,28 +9,27 @@ from typing import Any
 import psycopg
 import pytest
 
-from freehold import tenure
-from freehold.conflicts import OwnerDetail
+from freehold.base import context
+from freehold.base.sql import keywords
+from freehold.claims.messages import OwnerDetail
 from freehold.kube.client import KubeClient
-from freehold.postgres import catalogue, evidence
-from freehold.postgres.catalogue import Catalog, PrivilegeRow
-from freehold.postgres.evidence import CatalogObject
-from freehold.postgres.objects import CNPG_CLUSTERS
-from freehold.postgres.removal import drop_database_statements
-from freehold.sql import keywords
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.sql import catalog
+from freehold.postgres.sql.catalog import Catalog, CatalogObject, PrivilegeRow
+from freehold.postgres.sql.statements import drop_database_statements
 from freehold_controllers.postgres import main
-from freehold_controllers.postgres.databases.primary import PrimaryClient
-from freehold_controllers.postgres.databases.sweeping import sweep_roles
-from freehold_controllers.postgres.services import PostgresDependencies
-from freehold_controllers.postgres.sql import PsycopgClient, SqlError, SuperuserLogin
-from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.process import Manager
+from freehold_controllers.postgres.cluster.credential_reset import sweep_roles
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.database.primary import PrimaryClient
+from freehold_controllers.postgres.sql_client import PsycopgClient, SqlError, SuperuserLogin
+from freehold_controllers.runtime.manager import Manager
+from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_devstack.base.ports import free_ports
 from freehold_devstack.pki import LocalCA
-from freehold_devstack.ports import free_ports
-from tests.harness.postgres import run_postgres
-from tests.unit.kube.script import Script, client_for
-from tests.unit.postgres.scenarios.world import PostgresWorld
-from tests.unit.runtime.test_process import SETTINGS
+from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.manager import SETTINGS
+from tests.harness.fakes.scripted_api import Script, client_for
+from tests.harness.processes.postgres import run_postgres
 
 SQL = PsycopgClient(fence=lambda: None)
 
@@ -49,7 +48,7 @@ async def run(login: SuperuserLogin, *statements: str, database: str = "postgres
 
 
 async def observe(login: SuperuserLogin) -> dict[str, CatalogObject]:
-    return {name: CatalogObject(*rest) for _, name, *rest in await SQL.query(login, "postgres", evidence.OBJECTS_QUERY)}
+    return {name: CatalogObject(*rest) for _, name, *rest in await SQL.query(login, "postgres", catalog.OBJECTS_QUERY)}
 
 
 @pytest.mark.parametrize(
@@ -102,7 +101,7 @@ async def test_roles_with_attributes_or_memberships_are_privileged(login: Superu
 
 async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> None:
     observed = Catalog(
-        PrivilegeRow(*each) for each in await SQL.query(login, "postgres", catalogue.build_privileges_query(()))
+        PrivilegeRow(*each) for each in await SQL.query(login, "postgres", catalog.build_privileges_query(()))
     )
     assert observed.schema_owner("public") is not None
     assert (observed.has_extension("plpgsql"), observed.has_extension("pgcrypto")) == (True, False)
@@ -110,7 +109,7 @@ async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> 
 
 async def test_catalog_query_ignores_undeclared_schemas(login: SuperuserLogin) -> None:
     await run(login, "CREATE SCHEMA declared", "CREATE SCHEMA flood", "CREATE TABLE flood.t ()")
-    observed = await SQL.query(login, "postgres", catalogue.build_privileges_query(["declared"]))
+    observed = await SQL.query(login, "postgres", catalog.build_privileges_query(["declared"]))
     assert {PrivilegeRow(*each).schema for each in observed} == {"", "public", "declared"}
 
 
@@ -157,7 +156,7 @@ async def test_controller_without_lease_writes_to_neither_postgres_nor_kubernete
 
     async def reconcile_without_lease(*_: object) -> None:
         (services,) = captured
-        with tenure.use_fencing_token(tenure.FencingToken(0, 1)):
+        with context.use_fencing_token(context.FencingToken(0, 1)):
             with pytest.raises(NotActive):
                 await services.sql.execute(login, "postgres", [keywords("CREATE ROLE fenced")])
             with pytest.raises(NotActive):

@@ -21,10 +21,10 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import PropertyMock, patch
 
-from freehold.snowflake.driver import StatementResult
-from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.traffic import Executor
-from freehold.sql import Sql
+from freehold.base.sql import Sql
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.executor import Executor
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold_controllers.runtime.settings import ManagerSettings
 
 _SEND, _TIME = Executor.send, time.time
@@ -74,7 +74,7 @@ def main(folder: Path, clock: SkewedClock) -> None:
     patch("time.time", clock.time).start()
     patch("freehold.kube.lease.datetime", clock).start()
     signal.signal(signal.SIGUSR1, clock.jump)
-    importlib.import_module("freehold_controllers.account.main").account_main()
+    importlib.import_module("freehold_controllers.snowflake.main").account_main()
 
 
 if __name__ == "__main__":

@@ -4,23 +4,18 @@ from __future__ import annotations
 
 import time
 from collections.abc import AsyncIterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric import rsa
-from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import KeyPair, Password, parse_key_pair
-from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser
-from freehold_devstack.snowflake.tls import Certificate, issue
-
-PASSWORD = "correct horse"
-TAG = QueryTag("Database", "team", "sales", "0b5e")
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import KeyPair, Password
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount, SeedRole, SeedUser
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import Certificate, issue
+from tests.integration.snowflake.helpers import PASSWORD, ManualClock, new_key
 
 STATEMENTS = [
     "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE OPERATOR",
@@ -28,24 +23,6 @@ STATEMENTS = [
     'GRANT ROLE "seer above" TO ROLE DEPUTY',
     'GRANT ROLE SEER TO ROLE "seer above"',
 ]
-
-
-@dataclass
-class ManualClock:
-    """A clock that tests advance manually."""
-
-    now: float
-
-    def __call__(self) -> float:
-        return self.now
-
-
-def new_key(source: str) -> tuple[KeyPair, str]:
-    """Generate a key pair. Return Freehold's credential and the public key in PEM format."""
-    key = rsa.generate_private_key(65537, 2048)
-    private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
-    return parse_key_pair(private, None, source), public.decode()
 
 
 @pytest.fixture(scope="session")

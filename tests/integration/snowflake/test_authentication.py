@@ -20,12 +20,10 @@ from cryptography.hazmat.primitives.serialization import (
     PublicFormat,
 )
 
-from freehold.kinds.account.authentication import secret_name
-from freehold.kinds.account.providerconfig import ProviderConfigSpec
-from freehold.login_policy import LoginPolicy
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import (
+from freehold.base.sql import keywords
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import (
     CredentialsRefused,
     HostNotAllowed,
     LoginNotAttempted,
@@ -34,14 +32,16 @@ from freehold.snowflake.errors import (
     Unreachable,
     WorkloadIdentityNotAllowed,
 )
-from freehold.snowflake.settings import ConnectionSettings, build_connection_settings
-from freehold.sql import keywords
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.faults import Fault
-from freehold_devstack.snowflake.issuer import ISSUER_PATH, Issuer
-from freehold_devstack.snowflake.seed import Seed
-from freehold_devstack.snowflake.tls import Certificate
-from tests.integration.snowflake.conftest import TAG, ManualClock
+from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.provider.authentication import secret_name
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_devstack.snowflake.auth.issuer import ISSUER_PATH, Issuer
+from freehold_devstack.snowflake.engine.faults import Fault
+from freehold_devstack.snowflake.engine.seed import Seed
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import Certificate
+from tests.integration.snowflake.helpers import TAG, ManualClock
 
 ISSUER = "https://issuer.test"
 AUDIENCE = "https://freehold-devstack.test"

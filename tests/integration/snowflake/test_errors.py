@@ -9,25 +9,24 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from freehold import planning
-from freehold.kinds.registry import KINDS
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.error_table.table import KNOWN_ERRORS, SQLSTATES
-from freehold.snowflake.errors import (
+from freehold.base.sql import literal, sql
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.error_codes import KNOWN_ERRORS, SQLSTATES, ErrorClass
+from freehold.snowflake.client.errors import (
     OUTCOME_UNKNOWN_NUMBERS,
     CredentialsRefused,
     LoginFailed,
     OutcomeUnknown,
     SnowflakeError,
 )
-from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.sight import Observer
-from freehold.sql import literal, sql
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.faults import Fault
-from tests.integration.snowflake.conftest import TAG
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import diff
+from freehold_devstack.snowflake.engine.faults import Fault
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from tests.integration.snowflake.helpers import TAG
 
 UNLISTED = 999999
 UNLISTED_STATE = "99999"
@@ -177,7 +176,7 @@ async def test_sql_body_quoted_in_create_error_is_redacted(
 ) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate({**IN_SCHEMA, **SQL_BODIES[kind]})
-    statement = planning.build_create(declared, declared.target(("D", "S", "X")), spec)
+    statement = diff.build_create(declared, declared.target(("D", "S", "X")), spec)
     emulator.faults.add(Fault(match="^CREATE", action="error", number=1003, sqlstate="42000", message=QUOTING_ERROR))
 
     with pytest.raises(SnowflakeError) as error:
@@ -202,7 +201,7 @@ async def test_sql_body_quoted_in_observe_error_is_redacted(
         declared,
         target,
         TAG,
-        planning.required_detail_queries(declared, spec, ()),
+        diff.required_detail_queries(declared, spec, ()),
         spec,
     )
     emulator.faults.add(

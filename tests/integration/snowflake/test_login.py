@@ -13,11 +13,11 @@ from dataclasses import replace
 
 import pytest
 
-from freehold import session_parameters
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import (
+from freehold.base.sql import keywords
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import (
     AccountChanged,
     CredentialsRefused,
     LoginFailed,
@@ -25,13 +25,13 @@ from freehold.snowflake.errors import (
     TlsFailed,
     Unreachable,
 )
-from freehold.snowflake.settings import ConnectionSettings
-from freehold.sql import keywords
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.faults import Fault
-from freehold_devstack.snowflake.tls import Certificate
-from tests.integration.snowflake.conftest import TAG, new_key
-from tests.integration.snowflake.test_oauth import FixedResponseServer, http_response, serving
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.provider import authentication
+from freehold_devstack.snowflake.engine.faults import Fault
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import Certificate
+from tests.integration.snowflake.helpers import TAG, new_key
+from tests.integration.snowflake.http_server import FixedResponseServer, http_response, serving
 
 DISABLE_PLATFORM_DETECTION = "SNOWFLAKE_DISABLE_PLATFORM_DETECTION"
 
@@ -72,7 +72,7 @@ async def test_fixed_session_parameters_override_user_parameters(
 
     actual = {str(row["key"]): str(row["value"]).lower() for row in rows}
     assert {
-        name: str(value).lower() for name, value in session_parameters.FIXED_PARAMETERS.items()
+        name: str(value).lower() for name, value in authentication.FIXED_PARAMETERS.items()
     }.items() <= actual.items()
     assert actual["STATEMENT_TIMEOUT_IN_SECONDS"] == "60"
 

@@ -5,57 +5,22 @@ from __future__ import annotations
 import asyncio
 import base64
 import re
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
 from urllib.parse import parse_qs
 
 import pytest
 
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import ClientCredentials
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import CredentialsRefused, LoginFailed, TlsFailed, Unreachable
-from freehold.snowflake.oauth import fetch_token
-from freehold.snowflake.settings import ConnectionSettings, Proxy
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.tls import Certificate
-from tests.integration.snowflake.conftest import PASSWORD
-
-ConnectionHandler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
-TOKEN_BODY = b'{"access_token":"good","token_type":"Bearer"}'
-
-
-def http_response(status: str, body: bytes = b"", *headers: str) -> bytes:
-    head = [f"HTTP/1.1 {status}", f"Content-Length: {len(body)}", "Connection: close", *headers]
-    return "\r\n".join([*head, "", ""]).encode() + body
-
-
-class FixedResponseServer:
-    """A connection handler that sends the same response to every request.
-
-    Attributes:
-        requests: The raw requests, with headers and body.
-    """
-
-    def __init__(self, response: bytes) -> None:
-        self.requests: list[bytes] = []
-        self._response = response
-
-    async def __call__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.requests.append(await reader.read(65536))
-        writer.write(self._response)
-        await writer.drain()
-        writer.close()
-
-
-@asynccontextmanager
-async def serving(handle: ConnectionHandler, certificate: Certificate | None = None) -> AsyncIterator[int]:
-    """Serve on a free port and yield it. TLS is used if `certificate` is given."""
-    context = certificate.server_context() if certificate else None
-    async with await asyncio.start_server(handle, "127.0.0.1", 0, ssl=context) as server:
-        yield server.sockets[0].getsockname()[1]
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import ClientCredentials
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import CredentialsRefused, LoginFailed, TlsFailed, Unreachable
+from freehold.snowflake.client.oauth import fetch_token
+from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import Certificate
+from tests.integration.snowflake.helpers import PASSWORD
+from tests.integration.snowflake.http_server import TOKEN_BODY, FixedResponseServer, http_response, serving
 
 
 def client(port: int, scope: str | None = None) -> ClientCredentials:

@@ -7,15 +7,15 @@ from dataclasses import replace
 
 import pytest
 
-from freehold.kinds.registry import KINDS
-from freehold.observation import Depth, Observation, Parameter
-from freehold.snowflake import scopes, visibility
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import SnowflakeError, TruncatedResult
-from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from tests.integration.snowflake.conftest import TAG
+from freehold.snowflake.client import client, show_cache
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError, TruncatedResult
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Depth, Observation, Parameter
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from tests.integration.snowflake.helpers import TAG
 
 
 class BoundObserver:
@@ -125,7 +125,7 @@ async def test_observations_in_one_scope_share_cached_show(
     emulator: SnowflakeEmulator,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE_SIZE", 4)
+    monkeypatch.setattr(show_cache, "PAGE_SIZE", 4)
     emulator.sql("CREATE DATABASE D", role="OPERATOR")
     names = ["a", "it's", "T1", "T10", "T100", "T2", "Ü%_", "Z"]
     for number, name in enumerate(names):
@@ -165,7 +165,7 @@ async def test_truncated_show_is_incomplete_only_without_matching_row(
     observe: BoundObserver, emulator: SnowflakeEmulator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     emulator.sql("CREATE DATABASE AXB", role="OPERATOR")
-    monkeypatch.setattr(scopes, "SHOW_ROW_LIMIT", 1)
+    monkeypatch.setattr(show_cache, "SHOW_ROW_LIMIT", 1)
 
     assert await observe("Database", "AXB") is not None
     with pytest.raises(TruncatedResult):
@@ -193,7 +193,7 @@ async def test_grants_of_large_role_are_not_listed_for_every_check(
 ) -> None:
     seer = settings.with_role("SEER")
     emulator.sql("GRANT CREATE ROLE ON ACCOUNT TO ROLE SEER", role="ACCOUNTADMIN")
-    for number in range(visibility.LARGE_ROLE_GRANTS):
+    for number in range(client.LARGE_ROLE_GRANTS):
         emulator.sql(f"CREATE ROLE OWNED_{number}", role="SEER")
     assert all([await snowflake.can_see_all_objects(seer, TAG) for _ in range(3)])
     assert len(emulator.journal.statements('SHOW GRANTS TO ROLE "SEER"')) == 1

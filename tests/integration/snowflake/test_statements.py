@@ -9,16 +9,16 @@ from typing import Literal
 
 import pytest
 
-from freehold.snowflake import driver
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.driver import STATEMENT_TIMEOUT
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
-from freehold.snowflake.settings import ConnectionSettings
-from freehold.sql import keywords
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.faults import Fault
-from tests.integration.snowflake.conftest import TAG, ManualClock
+from freehold.base.sql import keywords
+from freehold.snowflake.client import driver
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold_devstack.snowflake.engine.faults import Fault
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from tests.integration.snowflake.helpers import TAG, ManualClock
 
 
 async def test_rows_have_lowercase_keys_and_utc_millisecond_timestamps(

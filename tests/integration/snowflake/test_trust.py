@@ -9,14 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.credentials import ClientCredentials
-from freehold.snowflake.errors import TlsFailed
-from freehold.snowflake.oauth import fetch_token
-from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.tls import Certificate, issue
-from tests.integration.snowflake.conftest import PASSWORD
-from tests.integration.snowflake.test_oauth import TOKEN_BODY, FixedResponseServer, http_response, serving
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import ClientCredentials
+from freehold.snowflake.client.errors import TlsFailed
+from freehold.snowflake.client.oauth import fetch_token
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold_devstack.snowflake.server.tls import Certificate, issue
+from tests.integration.snowflake.helpers import PASSWORD
+from tests.integration.snowflake.http_server import TOKEN_BODY, FixedResponseServer, http_response, serving
 
 LOGIN_SCRIPT = f"""
 import asyncio, sys

@@ -6,24 +6,21 @@ import asyncio
 import secrets
 from collections.abc import Iterator
 from contextlib import ExitStack
-from dataclasses import dataclass
 
 import pytest
 
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
-from freehold_devstack.processes import wait_until
-from freehold_devstack.snowflake.issuer import Issuer
-from freehold_devstack.snowflake.tls import issue
-from tests.harness.chart import install_without_pods, register_webhook
-from tests.harness.controllers import START_SECONDS, ControllerProcess
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers.tenant import Tenant
-from tests.integration.telemetry.others import RejectingProxy, TokenEndpoint, TraceCollector, serving
-from tests.integration.webhook.harness import WebhookDeployment, WebhookProcess
-
-PASSWORD = secrets.token_hex(12)
-"""Password of ANNA, who has all privileges that the tests need."""
+from freehold_devstack.snowflake.auth.issuer import Issuer
+from freehold_devstack.snowflake.server.tls import issue
+from tests.harness.processes.chart import install_without_pods, register_webhook
+from tests.harness.processes.controllers import START_SECONDS, ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.webhook import WebhookDeployment
+from tests.harness.tenants.tenant import Tenant
+from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
+from tests.integration.telemetry.servers import RejectingProxy, TokenEndpoint, TraceCollector, serving
 
 SEED = {
     "accounts": [
@@ -39,29 +36,6 @@ SEED = {
         }
     ]
 }
-
-
-@dataclass(frozen=True)
-class TelemetryEnvironment:
-    """The processes under test and the servers that they connect to.
-
-    Attributes:
-        tenant: A tenant whose ProviderConfigs may also use workload identity.
-        traces: Request bodies received by the trace collector.
-        workload_token: The workload identity token for Snowflake.
-        access_token: The token that the token endpoint issues.
-        token_ca: CA certificate of the token endpoint, in PEM format.
-    """
-
-    tenant: Tenant
-    controllers: tuple[ControllerProcess, ...]
-    webhook: WebhookProcess
-    traces: list[bytes]
-    workload_token: str
-    access_token: str
-    token_port: int
-    token_ca: str
-    proxy_port: int
 
 
 @pytest.fixture(scope="package")

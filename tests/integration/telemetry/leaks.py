@@ -7,13 +7,13 @@ import json
 import secrets
 from collections.abc import Iterator, Mapping
 
-from freehold.claims import CLAIM
-from freehold.kinds.model import Model, nested_model
-from freehold.kinds.resources import RESOURCES
-from freehold.kinds.secret_inputs import SecretKeyReference
+from freehold.api.model import Model, nested_model
+from freehold.catalog.registry import RESOURCES
+from freehold.claims.model import CLAIM
 from freehold.kube.objects import LEASES
 from freehold.kube.transport import build_url
-from tests.integration.telemetry.conftest import TelemetryEnvironment
+from freehold.snowflake.model.secrets import SecretKeyReference
+from tests.integration.telemetry.environment import TelemetryEnvironment
 
 
 def canary() -> str:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from freehold_devstack.processes import wait_until
-from tests.integration.controllers.tenant import DEADLINE
-from tests.integration.telemetry.conftest import PASSWORD, TelemetryEnvironment
+from freehold_devstack.base.processes import wait_until
+from tests.harness.tenants.tenant import DEADLINE
+from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
 
 
 def test_provider_metrics_exist_until_provider_is_deleted(env: TelemetryEnvironment) -> None:

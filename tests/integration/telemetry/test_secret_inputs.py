@@ -19,15 +19,14 @@ from typing import Any
 
 import pytest
 
+from freehold.api.model import Model, nested_model
 from freehold.cli.plan.command import EXIT_CHANGES
-from freehold.kinds.kind import Kind
-from freehold.kinds.model import Model, nested_model
-from freehold.kinds.property import Property
-from freehold.kinds.registry import KINDS
-from freehold.kinds.spec_fields import spec_fields
-from freehold_devstack.processes import wait_until
-from tests.integration.controllers.tenant import API, DEADLINE
-from tests.integration.telemetry.conftest import PASSWORD, TelemetryEnvironment
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Property, spec_fields
+from freehold_devstack.base.processes import wait_until
+from tests.harness.tenants.tenant import API, DEADLINE
+from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
 from tests.integration.telemetry.leaks import assert_no_leaks, canary, collect_outputs, secret_reference_paths
 
 MAX_DELAY_SECONDS = 1.0

@@ -18,13 +18,13 @@ from cryptography.hazmat.primitives.serialization import (
     PrivateFormat,
 )
 
-from freehold.kinds.account.authentication import AuthenticationType
-from freehold.kinds.account.providerconfig import ProviderConfigSpec
-from freehold_devstack.processes import wait_until
-from tests.integration.controllers.tenant import DEADLINE
-from tests.integration.telemetry.conftest import PASSWORD, TelemetryEnvironment
+from freehold.snowflake.provider.authentication import AuthenticationType
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold_devstack.base.processes import wait_until
+from tests.harness.tenants.tenant import DEADLINE
+from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
 from tests.integration.telemetry.leaks import assert_no_leaks, canary, collect_outputs, secret_reference_paths
-from tests.integration.telemetry.others import REJECTING_PATH
+from tests.integration.telemetry.servers import REJECTING_PATH
 
 MIN_SENSITIVE_LENGTH = 16
 """Minimum length at which the last line of a private key is sensitive."""

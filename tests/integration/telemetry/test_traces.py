@@ -6,10 +6,10 @@ from collections.abc import Mapping
 
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 
-from freehold_devstack.processes import wait_until
-from tests.integration.controllers.tenant import DEADLINE
-from tests.integration.telemetry.conftest import TelemetryEnvironment
-from tests.integration.telemetry.others import spans
+from freehold_devstack.base.processes import wait_until
+from tests.harness.tenants.tenant import DEADLINE
+from tests.integration.telemetry.environment import TelemetryEnvironment
+from tests.integration.telemetry.servers import spans
 
 
 def span_attributes(span: Span) -> Mapping[str, str]:

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import install_without_pods, select_kinds
-from tests.harness.controllers import ControllerProcess, run_controllers
-from tests.harness.endpoint import EmulatorProcess
-from tests.integration.controllers.conftest import empty_tenant, emulator, name, other_tenant, tenant
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import install_without_pods, select_kinds
+from tests.harness.processes.controllers import ControllerProcess, run_controllers
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.fixtures import empty_tenant, emulator, name, other_tenant, tenant
 
-__all__ = ["emulator", "name", "other_tenant", "empty_tenant", "tenant"]
+__all__ = ["empty_tenant", "emulator", "name", "other_tenant", "tenant"]
 
 INSTALLED, DISABLED = select_kinds("Database", "Schema", "Warehouse")
 

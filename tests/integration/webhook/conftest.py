@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from freehold.kinds.kind import parent_kinds
-from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
-from freehold_devstack.controlplane import ControlPlane
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import parent_kinds
+from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
-from tests.harness.chart import install_without_pods
-from tests.integration.webhook.harness import (
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.webhook import (
     DATABASE,
     REPLICAS,
     VerifiedAccount,

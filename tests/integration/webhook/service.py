@@ -9,7 +9,7 @@ from contextlib import suppress
 from types import TracebackType
 from typing import Any, Self
 
-from tests.integration.webhook.harness import WebhookProcess
+from tests.harness.processes.webhook import WebhookProcess
 
 PROBE_INTERVAL_SECONDS = 0.5
 """A terminating process can receive new connections for up to this long."""

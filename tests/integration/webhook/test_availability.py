@@ -8,13 +8,13 @@ from functools import partial
 
 import pytest
 
-from freehold.claims import CLAIM
+from freehold.claims.model import CLAIM
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
-from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import (
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.webhook import (
     DATABASE,
     VerifiedAccount,
     WebhookDeployment,

@@ -12,13 +12,13 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.claims import CLAIM
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
+from freehold.claims.model import CLAIM
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from tests.integration.webhook.harness import WebhookDeployment
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from tests.harness.processes.webhook import WebhookDeployment
 
 SAMPLES = Path(__file__).parents[3] / "docs/samples"
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from freehold.claim_liveness import garbage_collect
-from freehold.claim_rules import GRACE_PERIOD
-from freehold.claim_store import ClaimStore
+from freehold.claims.acquire import garbage_collect
+from freehold.claims.rules import GRACE_PERIOD
+from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, ApiError
 from freehold.kube.objects import Object
-from tests.integration.webhook.harness import DATABASE, REPLICAS, VerifiedAccount, as_json, eventually
+from tests.harness.processes.webhook import DATABASE, REPLICAS, VerifiedAccount, as_json, eventually
 
 CONCURRENT_REQUESTS = 200
 

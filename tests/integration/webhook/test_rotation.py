@@ -15,19 +15,18 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
-from freehold.claim_store import ClaimStore
+from freehold.catalog.resolve import live_getter
+from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import SECRETS, VALIDATING_WEBHOOK_CONFIGURATIONS
-from freehold.resolve import live_getter
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.authority import CA_BUNDLE, CA_KEY, LEAF, LEAF_KEY
-from freehold_webhook.certificates import WebhookCertificate
-from freehold_webhook.self_managed import SelfSignedCertificates
+from freehold_webhook.readiness import WebhookCertificate
+from freehold_webhook.self_signed import CA_BUNDLE, CA_KEY, LEAF, LEAF_KEY, SelfSignedCertificates
 from freehold_webhook.server import AdmissionServer
-from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import (
+from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.webhook import (
     DATABASE,
     REPLICAS,
     VerifiedAccount,

@@ -9,20 +9,19 @@ from datetime import timedelta
 import aiohttp
 import orjson
 
-from freehold.claim_rules import GRACE_PERIOD
-from freehold.claim_store import ClaimStore
-from freehold.claims import OwnershipProof
+from freehold.catalog.resolve import live_getter
+from freehold.claims.model import OwnershipProof
+from freehold.claims.rules import GRACE_PERIOD
+from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold.resolve import live_getter
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.certificates import WebhookCertificate
-from freehold_webhook.readiness import Readiness
+from freehold_webhook.readiness import Readiness, WebhookCertificate
 from freehold_webhook.review import AdmissionRequest, Outcome
-from tests.integration.webhook.harness import DATABASE, VerifiedAccount, WebhookDeployment, as_json, eventually
-from tests.unit.webhook.test_review import review_body
+from tests.harness.fakes.admission_review import review_body
+from tests.harness.processes.webhook import DATABASE, VerifiedAccount, WebhookDeployment, as_json, eventually
 
 
 async def test_kubectl_apply_conflict_names_owner_with_and_without_dry_run(account: VerifiedAccount) -> None:

@@ -8,108 +8,25 @@ from typing import Any
 
 import pytest
 
-from freehold import fingerprint
-from freehold.claim_rules import GRACE_PERIOD
-from freehold.claim_store import ClaimStore
-from freehold.claims import CLAIM, ClaimSpec
-from freehold.conflicts import OwnerDetail
-from freehold.identity import Identity, Name
-from freehold.kinds.account.providerconfig import CONFIRMED_UNTIL, PROVIDER_CONFIG
-from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
+from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import live_getter
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import CLAIM
+from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import NAMESPACES, Object
-from freehold.metrics import REGISTRY
-from freehold.resolve import live_getter
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.provider.config import CONFIRMED_UNTIL, PROVIDER_CONFIG
+from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
-from tests.harness.memory import MemoryKube
+from tests.unit.webhook.admission_env import ACCOUNT, DATABASE, AdmissionEnv
 
-ACCOUNT = {"key": "AWS_EU_CENTRAL_1.AB12345", "name": "ACME.PROD", "region": "AWS_EU_CENTRAL_1", "locator": "AB12345"}
-DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.path
 TRANSIENT = {"name": "ANALYTICS", "transient": True}
-FORCE_NEW_HASH = fingerprint.spec_hash(KINDS["Database"], KINDS["Database"].spec.model_validate(TRANSIENT))
+FORCE_NEW_HASH = hashes.spec_hash(KINDS["Database"], KINDS["Database"].spec.model_validate(TRANSIENT))
 ANALYTICS = Identity(ACCOUNT["key"], "DATABASE", Name(("ANALYTICS",)))
-
-
-class AdmissionEnv:
-    """Admission with an in-memory API server. The verified ProviderConfig platform/default allows all namespaces."""
-
-    def __init__(self) -> None:
-        self.kube = MemoryKube()
-        self.put_provider()
-        self.store = ClaimStore(self.kube)
-        self.cache: dict[tuple[str, str, str], Object] = {}
-        self.admission = AdmissionValidator(self.store, self._read_cached, allowed_hosts=[".snowflakecomputing.com"])
-
-    async def _read_cached(self, path: ResourceType, namespace: str, name: str) -> Object | None:
-        return self.cache.get((path.plural, namespace, name)) or await live_getter(self.kube)(path, namespace, name)
-
-    def put_provider(self, *, verified: bool = True, **spec: Any) -> Object:
-        """Store the ProviderConfig."""
-        return self.kube.put(
-            PROVIDER_CONFIG.path,
-            "default",
-            "platform",
-            spec={"authenticationType": "KeyPair", "role": "LOADER", "allowedNamespaces": ["*"], **spec},
-            status={"account": dict(ACCOUNT)} if verified else {},
-        )
-
-    async def submit(
-        self,
-        kind: str,
-        namespace: str,
-        name: str,
-        spec: dict[str, Any],
-        *,
-        old: dict[str, Any] | None = None,
-        dry_run: bool = False,
-        status: dict[str, Any] | None = None,
-        **metadata: Any,
-    ) -> AdmissionResult:
-        """Review a CREATE request, or an UPDATE request if `old` is given."""
-        path = PROVIDER_CONFIG.path if kind == "ProviderConfig" else KINDS[kind].resource.path
-        provider = {} if kind == "ProviderConfig" else {"providerRef": {"name": "default", "namespace": "platform"}}
-
-        def resource(resource_spec: dict[str, Any]) -> Object:
-            body = {
-                "metadata": {"name": name, "namespace": namespace, "uid": "1", **metadata},
-                "spec": provider | resource_spec,
-            }
-            return Object({"apiVersion": path.api_version, "kind": kind, "status": status or {}, **body})
-
-        request = AdmissionRequest(
-            uid="7",
-            operation="CREATE" if old is None else "UPDATE",
-            group=path.group,
-            kind=kind,
-            namespace=namespace,
-            sub_resource="",
-            user="jane",
-            dry_run=dry_run,
-            object=resource(spec),
-            old=None if old is None else resource(old),
-        )
-        return await self.admission.review(request)
-
-    async def submit_database(self, namespace: str, database: str = "ANALYTICS", **options: Any) -> AdmissionResult:
-        """Review a request for a Database resource named `db`."""
-        return await self.submit("Database", namespace, "db", {"name": database}, **options)
-
-    def store_database(self, namespace: str, database: str = "ANALYTICS", **spec: Any) -> None:
-        """Store the Database resource `db`, as the API server does after admission."""
-        body = {"name": database, "providerRef": {"name": "default", "namespace": "platform"}, **spec}
-        self.kube.put(DATABASE, "db", namespace, spec=body)
-
-    @property
-    def claims(self) -> dict[str, str]:
-        """Holder of each claim by FQN."""
-        specs = [
-            ClaimSpec.model_validate(body["spec"])
-            for (plural, _, _), body in self.kube.objects.items()
-            if plural == CLAIM.path.plural
-        ]
-        return {spec.identity.fqn: str(spec.holder) for spec in specs}
 
 
 @pytest.fixture
@@ -686,7 +603,9 @@ async def test_unreadable_spec_can_be_paused(env: AdmissionEnv) -> None:
 
 
 async def test_invalid_spec_can_be_paused(env: AdmissionEnv, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("freehold.validation.validate_spec", lambda _kind, _spec: ("spec.comment: impossible",))
+    monkeypatch.setattr(
+        "freehold.snowflake.planner.validation.validate_spec", lambda _kind, _spec: ("spec.comment: impossible",)
+    )
     refused = await env.submit_database("a")
     assert (refused.outcome, refused.cause) == (Outcome.DENIED, Cause.INVALID)
     result = await env.submit("Database", "a", "db", {"name": "ANALYTICS", "paused": True}, old={"name": "ANALYTICS"})
@@ -736,7 +655,7 @@ async def test_changing_argument_types_is_an_identity_change(
     kind = KINDS["FunctionSQL"]
     provider = {"providerRef": {"name": "default", "namespace": "platform"}}
     new = {**FUNCTION, **({"arguments": arguments} if arguments else {})}
-    spec_hash = fingerprint.spec_hash(kind, kind.spec.model_validate({**provider, **new}))
+    spec_hash = hashes.spec_hash(kind, kind.spec.model_validate({**provider, **new}))
     annotations = {"freehold.dev/force-new": spec_hash} if force_new else {}
     result = await env.submit("FunctionSQL", "a", "f", new, old=NUMBER_FUNCTION, annotations=annotations)
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.IDENTITY_CHANGED)

@@ -14,16 +14,16 @@ import aiohttp
 import orjson
 import pytest
 
-from freehold.claim_store import ClaimStore
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.resolve import live_getter
+from freehold.catalog.resolve import live_getter
+from freehold.claims.store import ClaimStore
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.readiness import WebhookCertificate
 from freehold_webhook.review import MAX_MESSAGE_BYTES
 from freehold_webhook.server import AdmissionServer
-from tests.harness.declarations import ALL_KINDS
-from tests.harness.memory import MemoryKube
+from tests.harness.fakes.memory_kube import MemoryKube
+from tests.harness.fakes.stub_kinds import ALL_KINDS
 
 CASES = int(os.environ.get("FUZZ_CASES", "2000"))
 SEED = os.environ.get("FUZZ_SEED", "0")

@@ -6,17 +6,18 @@ from typing import Any
 
 import pytest
 
-from freehold.claim_rules import TRANSFER_ANNOTATION
-from freehold.claim_store import ClaimStore
-from freehold.claims import ClaimSpec
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.kind import Kind
-from freehold.kinds.registry import KINDS
+from freehold.catalog.resolve import live_getter
+from freehold.claims.model import ClaimSpec
+from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.claims.store import ClaimStore
 from freehold.kube.objects import Object
-from freehold.resolve import live_getter
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
-from tests.harness.declarations import (
+from tests.harness.fakes.memory_kube import MemoryKube
+from tests.harness.fakes.stub_kinds import (
     ALL_KINDS,
     FUNCTION,
     GRANT,
@@ -28,7 +29,6 @@ from tests.harness.declarations import (
     TASK,
     VIEW,
 )
-from tests.harness.memory import MemoryKube
 
 pytestmark = pytest.mark.usefixtures("all_kinds")
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.kube.objects import Object
 from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
-from tests.unit.webhook.test_admission import AdmissionEnv
+from tests.unit.webhook.admission_env import AdmissionEnv
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",

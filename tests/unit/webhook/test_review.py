@@ -19,25 +19,7 @@ from freehold_webhook.review import (
     parse_review,
     undecided,
 )
-
-
-def review_body(**request: Any) -> bytes:
-    return orjson.dumps(
-        {
-            "apiVersion": "admission.k8s.io/v1",
-            "kind": "AdmissionReview",
-            "request": {
-                "uid": "7",
-                "kind": {"group": "snowflake.freehold.dev", "version": "v1alpha1", "kind": "Database"},
-                "operation": "CREATE",
-                "namespace": "a",
-                "userInfo": {"username": "jane"},
-                "object": {"metadata": {"name": "analytics"}},
-                "oldObject": None,
-                **request,
-            },
-        }
-    )
+from tests.harness.fakes.admission_review import review_body
 
 
 def response_for(result: AdmissionResult, *, strict: bool = False) -> dict[str, Any]:

@@ -16,26 +16,26 @@ from functools import partial
 
 from pydantic import ValidationError
 
-from freehold import fingerprint, permissions, planning, recreation, validation
-from freehold.claim_store import ClaimStore
-from freehold.claims import Account, ClaimSpec, Holder
-from freehold.conflicts import OwnerDetail
-from freehold.identifiers import InvalidName
-from freehold.kinds import switches
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import Kind
-from freehold.kinds.references import find_references
-from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import CUSTOM_KINDS, DECLARED_KINDS
-from freehold.kinds.utility.declaration import CustomKind
+from freehold.base.identifiers import InvalidName
+from freehold.catalog import registry
+from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
+from freehold.catalog.resolve import ResourceGetter, Unresolved, cross_schema_reference, format_validation_error
+from freehold.claims.declaration import CustomKind
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import Account, ClaimSpec, Holder
+from freehold.claims.store import ClaimStore
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold.login_policy import LoginPolicy
-from freehold.permissions import AccessDenial
-from freehold.resolve import ResourceGetter, Unresolved, cross_schema_reference, format_validation_error
-from freehold.script import ScriptPolicy
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import allowlists, diff, hashes, validation
+from freehold.snowflake.planner.allowlists import AccessDenial
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_webhook import messages, provider_configs
 from freehold_webhook.claiming import acquire_claims
 from freehold_webhook.metrics import DURATION, REQUESTS
@@ -152,7 +152,7 @@ class AdmissionValidator:
         if (old is not None and old.spec == new.spec) or (new.deleting and not _changes_provider(new, old)):
             return ALLOWED
         if request.kind in self._disabled_kinds:
-            return denied(Cause.DISABLED, switches.disabled_kind_message(request.kind))
+            return denied(Cause.DISABLED, registry.disabled_kind_message(request.kind))
         if request.kind == PROVIDER_CONFIG.kind:
             return provider_configs.validate_provider_config(self._login_policy, requester.namespace, new, old)
         declared = CUSTOM_KINDS.get(request.kind) or KINDS[request.kind]
@@ -179,14 +179,14 @@ class AdmissionValidator:
             return denied(Cause.DISABLED, min(reference_errors))
         # An invalid spec may be impossible to compare.
         old = None if errors or old_errors else change.old
-        if old and (signature_error := recreation.signature_change(kind, old, change.new)):
+        if old and (signature_error := validation.signature_change(kind, old, change.new)):
             return denied(Cause.IDENTITY_CHANGED, signature_error)
-        if old and (immutable_changes := recreation.recreate_errors(kind, old, change.new)):
-            spec_hash = fingerprint.spec_hash(kind, change.new)
-            if not recreation.force_new_confirmed(change.annotations, spec_hash):
-                return denied(Cause.IMMUTABLE_FIELD, recreation.format_recreate_denial(immutable_changes, spec_hash))
+        if old and (immutable_changes := validation.recreate_errors(kind, old, change.new)):
+            spec_hash = hashes.spec_hash(kind, change.new)
+            if not validation.force_new_confirmed(change.annotations, spec_hash):
+                return denied(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(immutable_changes, spec_hash))
         # Deny values that cannot be written in SQL now, instead of reporting them in a condition later.
-        planning.check_create(kind, change.new, change.old)
+        diff.check_create(kind, change.new, change.old)
         cached = await self._resolve_specs(change, self._cached_get)
         result = await self._authorize_and_claim(change, *cached)
         if result.outcome is not Outcome.ALLOWED:
@@ -195,19 +195,19 @@ class AdmissionValidator:
             if live != cached:
                 result = await self._authorize_and_claim(change, *live)
         # Existing errors are only warnings, so that the resource can still be paused or released.
-        no_op_warnings = planning.no_op_changes(kind, old, change.new) if old and not change.stalled else ()
+        no_op_warnings = diff.no_op_changes(kind, old, change.new) if old and not change.stalled else ()
         return result.with_warnings(
             *map(messages.format_recreation, immutable_changes),
             *errors,
             *no_op_warnings,
-            *planning.spec_warnings(kind, change.new),
+            *diff.spec_warnings(kind, change.new),
         )
 
     def _disabled_reference_errors(self, change: ResourceChange, spec: SnowflakeSpec | None) -> set[str]:
         """Return a message for each reference to a disabled kind."""
         references = find_references(spec, change.requester.namespace) if spec and self._disabled_kinds else ()
         return {
-            switches.disabled_reference_message(reference.kind, reference.namespace, reference.name)
+            registry.disabled_reference_message(reference.kind, reference.namespace, reference.name)
             for reference in references
             if reference.kind in self._disabled_kinds
         }
@@ -296,7 +296,7 @@ class AdmissionValidator:
 
     def _allowlist_denial(self, resolved: ResolvedSpec) -> AccessDenial | None:
         provider = resolved.provider
-        return permissions.check_access(
+        return allowlists.check_access(
             provider.spec,
             (provider.namespace, provider.name),
             resolved.usage,

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from freehold import conflicts
-from freehold.claim_contest import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
-from freehold.claim_store import ClaimStore
-from freehold.claims import Holder, new_claim
-from freehold.conflicts import OwnerDetail
-from freehold.identity import Identity
+from freehold.base.identity import Identity
+from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
+from freehold.claims.messages import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
+from freehold.claims.model import Holder, new_claim
+from freehold.claims.store import ClaimStore
 from freehold_webhook import messages
 from freehold_webhook.metrics import CLAIMS
 from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, denied, undecided
@@ -39,14 +38,12 @@ async def acquire_claims(
     if not dry_run:
         _record_claim_metrics(outcome)
     if isinstance(outcome, ClaimConflict):
-        return denied(Cause.CONFLICT, conflicts.conflict_message(outcome.claim, requester, detail))
+        return denied(Cause.CONFLICT, conflict_message(outcome.claim, requester, detail))
     if isinstance(outcome, HolderUnknown):
-        reason = conflicts.holder_unknown_message(outcome.claim, requester, detail)
+        reason = holder_unknown_message(outcome.claim, requester, detail)
         return undecided(Cause.CONFLICT, messages.format_not_checked(requester, reason))
     pending_transfers = [each.claim for each in outcome if isinstance(each, TransferPending)]
-    return ALLOWED.with_warnings(
-        *(conflicts.transfer_pending_message(each, requester, detail) for each in pending_transfers)
-    )
+    return ALLOWED.with_warnings(*(transfer_pending_message(each, requester, detail) for each in pending_transfers))
 
 
 def _record_claim_metrics(outcome: tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown) -> None:

@@ -11,14 +11,7 @@ from typing import Annotated
 
 import typer
 
-from freehold import logs, tracing
-from freehold.certificates import CertificateError
-from freehold.claim_store import ClaimStore
-from freehold.conflicts import OwnerDetail
-from freehold.health import Endpoints, serve_health
-from freehold.kinds import switches
-from freehold.kube.client import KubeClient
-from freehold.options import (
+from freehold.admission.options import (
     DEFAULT_ALLOWED_HOSTS,
     AllowedHosts,
     AllowedPrivilegedRoles,
@@ -31,12 +24,18 @@ from freehold.options import (
     WorkloadIdentityNamespaces,
     with_option_groups,
 )
-from freehold.script import ScriptPolicy
+from freehold.catalog import registry
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.store import ClaimStore
+from freehold.kube.client import KubeClient
+from freehold.kube.probes import Endpoints, serve_health
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold.telemetry import logs, tracing
+from freehold.telemetry.tls import CertificateError
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS, AdmissionValidator
-from freehold_webhook.certificates import WebhookCertificate
-from freehold_webhook.parents import ParentCache
-from freehold_webhook.readiness import Readiness
-from freehold_webhook.self_managed import SelfSignedCertificates
+from freehold_webhook.cache import ParentCache
+from freehold_webhook.readiness import Readiness, WebhookCertificate
+from freehold_webhook.self_signed import SelfSignedCertificates
 from freehold_webhook.server import AdmissionServer
 
 
@@ -94,7 +93,7 @@ def run(
                 allowed_privileged_roles=allowed_privileged_roles.split(","),
                 conflict_detail=conflict_detail,
                 statements=ScriptPolicy.parse(sql_statement_words, sql_statement_denied, enabled=True),
-                disabled=switches.parse_disabled_kinds(disabled_kinds),
+                disabled=registry.parse_disabled_kinds(disabled_kinds),
                 strict=strict,
                 budget=budget,
                 drain=drain,

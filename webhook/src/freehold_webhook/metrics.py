@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from prometheus_client import Counter, Gauge, Histogram
 
-from freehold.metrics import REGISTRY
+from freehold.telemetry.metrics import REGISTRY
 
 REQUESTS = Counter(
     "freehold_admission_requests",

@@ -2,10 +2,11 @@ from __future__ import annotations
 
 from pydantic import ValidationError
 
-from freehold import confirmation, login_policy, permissions
-from freehold.kinds.account.providerconfig import ProviderConfigSpec
 from freehold.kube.objects import Object
-from freehold.login_policy import LoginPolicy
+from freehold.snowflake.planner import allowlists
+from freehold.snowflake.provider import config, login_policy
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, denied
 
 
@@ -20,9 +21,9 @@ def validate_provider_config(policy: LoginPolicy, namespace: str, new: Object, o
         if old is None or violation != _previous_violation(policy, namespace, old):
             return denied(Cause(violation.reason), violation.message)
         # The violation is not new. Only warn, so that it can be fixed in steps.
-        return ALLOWED.with_warnings(violation.message, *permissions.provider_warnings(spec))
-    annotation_errors = filter(None, (confirmation.confirmation_error(new.annotations),))
-    return ALLOWED.with_warnings(*permissions.provider_warnings(spec), *annotation_errors)
+        return ALLOWED.with_warnings(violation.message, *allowlists.provider_warnings(spec))
+    annotation_errors = filter(None, (config.confirmation_error(new.annotations),))
+    return ALLOWED.with_warnings(*allowlists.provider_warnings(spec), *annotation_errors)
 
 
 def _previous_violation(policy: LoginPolicy, namespace: str, old: Object) -> login_policy.LoginDenial | None:

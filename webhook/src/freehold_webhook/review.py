@@ -9,9 +9,9 @@ from typing import Annotated, Any, Literal
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, PlainValidator, ValidationError
 
+from freehold.base.text import truncate_middle
+from freehold.catalog.resolve import format_validation_error
 from freehold.kube.objects import Object
-from freehold.kube.text import truncate_middle
-from freehold.resolve import format_validation_error
 
 API_VERSION = "admission.k8s.io/v1"
 

@@ -10,9 +10,9 @@ from functools import partial
 
 from aiohttp import web
 
-from freehold import tracing
+from freehold.telemetry import tracing
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.readiness import WebhookCertificate
 from freehold_webhook.review import AdmissionRequest, MalformedReview, build_response, parse_review
 
 VALIDATE_PATH = "/validate"

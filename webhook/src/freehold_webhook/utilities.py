@@ -10,19 +10,19 @@ from dataclasses import dataclass
 
 from pydantic import ValidationError
 
-from freehold import permissions
-from freehold.claim_store import ClaimStore
-from freehold.claims import Holder
-from freehold.conflicts import OwnerDetail
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.model import Model
-from freehold.kinds.utility.declaration import CustomKind
+from freehold.admission import validate_postgres
+from freehold.admission.validate_postgres import PARENT_CHECKS, ParentCheck
+from freehold.api.model import Model
+from freehold.catalog.resolve import Provider, Unresolved, format_validation_error, resolve_account, resolve_provider
+from freehold.claims.declaration import CustomKind
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import Holder
+from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES, Key, Object
-from freehold.permissions import AccessDenial, AccessRequest
-from freehold.postgres import admission
-from freehold.postgres.admission import PARENT_CHECKS, ParentCheck
-from freehold.resolve import Provider, Unresolved, format_validation_error, resolve_account, resolve_provider
-from freehold.script import ScriptPolicy
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import allowlists
+from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
+from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_webhook import messages
 from freehold_webhook.claiming import acquire_claims
 from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, Outcome, denied, undecided
@@ -79,10 +79,10 @@ class CustomKindValidator:
             return ALLOWED
         if parent is None:
             if old_spec is None:
-                return denied(Cause.INVALID, admission.format_parent_missing(reference))
+                return denied(Cause.INVALID, validate_postgres.format_parent_missing(reference))
             return undecided(Cause.DEPENDENCY, messages.format_missing_dependency(f"{reference} doesn't exist"))
         if old_spec is None and parent.deleting:
-            return denied(Cause.INVALID, admission.format_parent_deleting(reference))
+            return denied(Cause.INVALID, validate_postgres.format_parent_deleting(reference))
         try:
             errors = parent_check.validate(spec, resource, parent)
             # A resource that the parent rejects may still be edited, but must not claim more names.
@@ -146,7 +146,7 @@ class CustomKindValidator:
 
     def _allowlist_denial(self, provider: Provider, usage: AccessRequest) -> AccessDenial | None:
         key = (provider.namespace, provider.name)
-        return permissions.check_access(
+        return allowlists.check_access(
             provider.spec, key, usage, allowed_privileged_roles=self.allowed_privileged_roles
         )
 

@@ -2,13 +2,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from freehold.identifiers import InvalidName
-from freehold.identity import Identity
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import Kind
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Identity
+from freehold.catalog.resolve import Provider, Resolved, ResourceGetter, Unresolved, resolve
 from freehold.kube.objects import NAMESPACES
-from freehold.permissions import AccessRequest
-from freehold.resolve import Provider, Resolved, ResourceGetter, Unresolved, resolve
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.allowlists import AccessRequest
 
 
 @dataclass(frozen=True, slots=True)

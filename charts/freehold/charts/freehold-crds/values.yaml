@@ -1,4 +1,4 @@
-# Generated from shared/src/freehold/generate/values.py by `make generate`; never edited by hand.
+# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
 
 # Install and upgrade them with the chart freehold. Turn it off if you install freehold-crds alone.
 enabled: true

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import Literal
 
-from freehold import conflicts
-from freehold.claim_contest import Acquired, HolderUnknown, TransferPending, acquire
-from freehold.claims import CLAIM, Claim, Holder, OwnershipProof, new_claim
-from freehold.identity import Identity
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
+from freehold.base.identity import Identity
+from freehold.claims import messages
+from freehold.claims.acquire import Acquired, HolderUnknown, TransferPending, acquire
+from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
 from freehold.kube.objects import Key, Object
-from freehold.postgres.evidence import has_proof_in_cluster
-from freehold_controllers.postgres.objects import ReconcileError
-from freehold_controllers.postgres.services import PostgresDependencies
+from freehold.postgres.sql.catalog import has_proof_in_cluster
+from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.postgres.context import PostgresDependencies
 
 
 def holder_of(resource_type: ResourceType, resource: Object) -> Holder:
@@ -53,10 +53,10 @@ async def acquire_claim(
     deps.tracker.track(requester, Key(owner.kind, owner.namespace, owner.name))
     if isinstance(outcome, TransferPending):
         raise ReconcileError(
-            "AwaitingHandOver", conflicts.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
+            "AwaitingHandOver", messages.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
         )
     format_message = (
-        conflicts.holder_unknown_message if isinstance(outcome, HolderUnknown) else conflicts.conflict_message
+        messages.holder_unknown_message if isinstance(outcome, HolderUnknown) else messages.conflict_message
     )
     raise ReconcileError(
         "ConflictDetected", format_message(outcome.claim, holder, deps.conflict_detail), retryable=True

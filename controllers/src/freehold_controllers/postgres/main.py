@@ -9,34 +9,54 @@ from random import SystemRandom
 
 import typer
 
-from freehold import logs, tracing
-from freehold.claim_store import ClaimStore
-from freehold.conflicts import OwnerDetail
-from freehold.health import Endpoints
-from freehold.kinds.kind import Domain
-from freehold.kinds.resource import ResourceType
+from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, with_option_groups
+from freehold.api.resource import Domain, ResourceType
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import is_established, serves_version
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
-from freehold.options import ConflictDetail, LogFormat, LogLevel, with_option_groups
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
-from freehold_controllers.postgres.classes import ClusterClassReconciler
-from freehold_controllers.postgres.cloudnativepg import CLOUDNATIVEPG
-from freehold_controllers.postgres.clusters import ClusterReconciler
-from freehold_controllers.postgres.routing import CHILD_TYPES, EventMapper
-from freehold_controllers.postgres.services import PostgresDependencies
-from freehold_controllers.postgres.sql import PsycopgClient
-from freehold_controllers.postgres.watching import KopfWatcher
-from freehold_controllers.reconciler.following import DependencyTracker
-from freehold_controllers.reconciler.secret import SecretCache
-from freehold_controllers.runtime import kept
-from freehold_controllers.runtime.connections import reset_unacknowledged_connections
-from freehold_controllers.runtime.dispatch import KeyHooks
-from freehold_controllers.runtime.process import Manager
+from freehold.kube.probes import Endpoints
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.postgres.cnpg import desired
+from freehold.telemetry import logs, tracing
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.postgres.cluster import cnpg_cluster, credential_reset, steps, superuser
+from freehold_controllers.postgres.cluster.context import Provisioner
+from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
+from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.database import reconciler
+from freehold_controllers.postgres.kopf_watches import KopfWatcher
+from freehold_controllers.postgres.sql_client import PsycopgClient
+from freehold_controllers.postgres.watches import CHILD_TYPES, EventMapper
+from freehold_controllers.runtime import watches
+from freehold_controllers.runtime.manager import Manager, reset_unacknowledged_connections, tune_interpreter
 from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
-from freehold_controllers.runtime.tuning import tune_interpreter
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch
-from freehold_controllers.runtime.work import Reconcile, ReconcileOutcome
+from freehold_controllers.runtime.worker import KeyHooks, Reconcile, ReconcileOutcome
+
+CLOUDNATIVEPG = Provisioner(
+    name="CloudNativePG",
+    resource_type=CNPG_CLUSTERS,
+    children=desired.optional_children,
+    steps={
+        superuser.SECRETS_READY: superuser.reconcile_superuser_secret,
+        cnpg_cluster.OBJECT_STORE_READY: steps.reconcile_object_store,
+        cnpg_cluster.PROVISIONED: cnpg_cluster.reconcile_cnpg_cluster,
+        cnpg_cluster.PARAMETERS_APPLIED: cnpg_cluster.apply_parameters,
+        steps.POOLER_READY: steps.reconcile_poolers,
+        steps.BACKUP_READY: steps.reconcile_backups,
+        steps.CONFIG_MAPS_READY: steps.reconcile_config_map,
+        credential_reset.CREDENTIALS_SWEPT: credential_reset.sweep_credentials,
+        steps.REQUESTS_DONE: steps.handle_operations,
+    },
+    observe=cnpg_cluster.observe_cnpg_cluster,
+    reconcile_databases=reconciler.reconcile_databases,
+)
+
 
 THIRD_PARTY_TYPES = tuple(each for each in CHILD_TYPES if each.group)
 """Types whose CRDs may be installed or removed while the controller runs."""
@@ -110,7 +130,7 @@ def _crd_watch(resource_type: ResourceType, tracker: DependencyTracker, watcher:
     return Watch(
         CUSTOM_RESOURCE_DEFINITIONS,
         map_change=map_event,
-        transform=kept.trim_crd,
+        transform=watches.trim_crd,
         field_selector=f"metadata.name={resource_type.crd_name}",
     )
 

@@ -10,9 +10,9 @@ from typing import Annotated
 
 import typer
 
-from freehold.health import Endpoints
-from freehold.kinds.kind import Domain
-from freehold_controllers.runtime.lines import WorkerLimits
+from freehold.api.resource import Domain
+from freehold.kube.probes import Endpoints
+from freehold_controllers.runtime.fair_queue import WorkerLimits
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,19 +5,70 @@ The transforms keep only the fields that a controller reads. A cached object mus
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from typing import Any
 
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.common import UNOBSERVED_GENERATION
-from freehold.kinds.resource import ResourceType
-from freehold.kinds.secret_inputs import SecretKeyReference
-from freehold.kinds.utility.fieldexport import FIELD_EXPORT
+from freehold.api.common import UNOBSERVED_GENERATION
+from freehold.api.resource import FREEHOLD_GROUP, ResourceType
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.wishes import RECONCILE_NOW
-from freehold_controllers.runtime import kept
-from freehold_controllers.runtime.lines import Priority
+from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
+from freehold.snowflake.model.secrets import SecretKeyReference
+from freehold.snowflake.planner.state import RECONCILE_NOW
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.runtime.fair_queue import Priority
+
+_CACHED_METADATA = (
+    *("name", "namespace", "uid", "generation", "resourceVersion"),
+    *("creationTimestamp", "deletionTimestamp", "finalizers"),
+)
+
+
+def freehold_entries(entries: Mapping[str, str]) -> dict[str, str]:
+    """Return only Freehold's labels or annotations."""
+    return {key: value for key, value in entries.items() if key.startswith(f"{FREEHOLD_GROUP}/")}
+
+
+def trim_metadata(obj: Object) -> Object:
+    """Drop foreign labels and annotations, owner references and managed fields."""
+    return Object(
+        {
+            **obj.raw,
+            **_trimmed_header(obj, labels=freehold_entries(obj.labels), annotations=freehold_entries(obj.annotations)),
+        }
+    )
+
+
+def trim_dependency(obj: Object) -> Object:
+    """Trim a resource that another controller reconciles. Only the account and conditions remain in its status."""
+    return Object({**trim_metadata(obj).raw, "status": _pick(obj.status, "account", "conditions")})
+
+
+def trim_claim(obj: Object) -> Object:
+    """Trim a Claim to its spec. Its label and annotation only repeat the spec."""
+    return Object({**_trimmed_header(obj), "spec": obj.spec})
+
+
+def trim_namespace(obj: Object) -> Object:
+    """Trim a Namespace but keep all labels, because a ProviderConfig may select by any of them."""
+    return Object(_trimmed_header(obj, labels=obj.labels))
+
+
+def trim_crd(obj: Object) -> Object:
+    """Trim a CRD, whose schema may take megabytes, to the fields that show whether it is served or being deleted."""
+    versions = [_pick(each, "name", "served") for each in obj.spec.get("versions") or ()]
+    return Object({**_trimmed_header(obj), "spec": {"versions": versions}, "status": _pick(obj.status, "conditions")})
+
+
+def _trimmed_header(obj: Object, **extra: Mapping[str, str]) -> dict[str, Any]:
+    metadata = _pick(obj.metadata, *_CACHED_METADATA) | {name: value for name, value in extra.items() if value}
+    return {**_pick(obj.raw, "apiVersion", "kind"), "metadata": metadata}
+
+
+def _pick(fields: Mapping[str, Any], *names: str) -> dict[str, Any]:
+    return {name: fields[name] for name in names if name in fields}
+
 
 ReconcileRequest = tuple[Key, Priority]
 """A key to reconcile and its priority."""
@@ -54,7 +105,7 @@ class Watch:
     map_change: Callable[[Object | None, Object | None], Iterable[ReconcileRequest]] = _no_requests
     map_failure: Callable[[ApiError | None], Iterable[ReconcileRequest]] = _no_requests
     group: Callable[[Object], str] = no_group
-    transform: Callable[[Object], Object] = kept.trim_metadata
+    transform: Callable[[Object], Object] = trim_metadata
     large: bool = False
     namespace: str | None = None
     label_selector: str | None = None
@@ -99,4 +150,4 @@ def _references_secret(part: object) -> bool:
 
 def _user_inputs(resource: Object) -> object:
     """Return the parts of a resource that users control."""
-    return resource.generation, resource.deleting, kept.freehold_entries(resource.annotations)
+    return resource.generation, resource.deleting, freehold_entries(resource.annotations)

@@ -4,10 +4,10 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.demo.stage import start_cluster_demo, start_control_plane_demo
-from freehold_devstack.demo.story import CLEANUP_STEPS, STEPS, prepare_quick_start
-from freehold_devstack.demo.telling import run_demo
-from freehold_devstack.prerequisites import Tier
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.demo.environment import start_cluster_demo, start_control_plane_demo
+from freehold_devstack.demo.runner import run_demo
+from freehold_devstack.demo.steps import CLEANUP_STEPS, STEPS, prepare_quick_start
 
 
 def main(

@@ -11,12 +11,12 @@ from typing import Self
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
-from freehold_devstack.cluster import Cluster
-from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.errors import tail
-from freehold_devstack.processes import wait_until
-from freehold_devstack.snowflake.control_client import ControlClient
-from freehold_devstack.state import Component
+from freehold_devstack.base.errors import tail
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.state import Component
+from freehold_devstack.snowflake.server.control_client import ControlClient
 
 NAME = "snowflake"
 """Name of the emulator's component and log."""

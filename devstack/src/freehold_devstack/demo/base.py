@@ -13,12 +13,12 @@ from typing import Any, Generic, Self
 
 from typing_extensions import TypeVar
 
-from freehold_devstack.cluster import Cluster
-from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.base.errors import DevstackError, StartError
+from freehold_devstack.base.processes import GO_RUNTIME_ENV, wait_until
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.kubernetes import RELEASE_NAMESPACE
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.errors import DevstackError, StartError
-from freehold_devstack.kubernetes import RELEASE_NAMESPACE
-from freehold_devstack.processes import GO_RUNTIME_ENV, wait_until
 
 REPOSITORY = Path(__file__).parents[4]
 

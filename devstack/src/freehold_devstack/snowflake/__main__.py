@@ -12,9 +12,9 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.seed import Seed
-from freehold_devstack.snowflake.tls import Certificate, issue
+from freehold_devstack.snowflake.engine.seed import Seed
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import Certificate, issue
 
 app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 

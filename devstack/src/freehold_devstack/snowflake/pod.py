@@ -24,10 +24,10 @@ import urllib3
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 
 from freehold_devstack.pki import private_pem
-from freehold_devstack.snowflake.control_client import ControlApiError, ControlClient
-from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
-from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser, public_key_body
-from freehold_devstack.snowflake.tls import issue
+from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount, SeedRole, SeedUser, public_key_body
+from freehold_devstack.snowflake.server.control_client import ControlApiError, ControlClient
+from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
+from freehold_devstack.snowflake.server.tls import issue
 
 SEED = Seed(
     accounts=[

@@ -11,23 +11,32 @@ from typing import Annotated
 
 import typer
 
-from freehold.claim_liveness import check_liveness
-from freehold.claim_rules import GRACE_PERIOD, Liveness
-from freehold.claim_store import ClaimStore
-from freehold.claims import Claim, ClaimSpec
+from freehold.base.identity import HASH_LENGTH
+from freehold.claims.acquire import check_liveness
+from freehold.claims.model import Claim, ClaimSpec
+from freehold.claims.rules import GRACE_PERIOD, Liveness
+from freehold.claims.store import ClaimStore
 from freehold.cli import console
+from freehold.cli.claim_search import (
+    AccountOption,
+    ClaimEntry,
+    ClassOption,
+    ObjectQuery,
+    is_in_account,
+    parse_object_query,
+    print_claims,
+    search_claims,
+    with_liveness,
+)
 from freehold.cli.cluster import ContextOption, ListCache, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import find_kind
 from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace
-from freehold.cli.objects import AccountOption, ClassOption, ObjectQuery, is_in_account, parse_object_query
-from freehold.cli.register import ClaimEntry, print_claims, search_claims, with_liveness
-from freehold.identity import HASH_LENGTH
-from freehold.kinds.kind import Kind
-from freehold.kinds.registry import KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
 
 app = typer.Typer(
     name="claims", help="Who owns what, and why a resource is refused; see docs/guides/cli.md.", no_args_is_help=True

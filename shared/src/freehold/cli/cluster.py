@@ -10,8 +10,8 @@ import typer
 from kubernetes_asyncio.config import ConfigException
 from pydantic import ValidationError
 
+from freehold.api.resource import ResourceType
 from freehold.cli import console
-from freehold.kinds.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unauthorized
 from freehold.kube.objects import Object

@@ -8,21 +8,21 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from freehold import conflicts, fingerprint, permissions, planning, recreation
-from freehold.claim_contest import Acquired, AcquireMode, ClaimConflict, TransferPending, acquire
-from freehold.claim_rules import GRACE_PERIOD
-from freehold.claim_store import ClaimStore
-from freehold.claims import Claim, Holder, new_claim
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Identity
+from freehold.catalog.resolve import Resolved, Unresolved, resolve
+from freehold.claims import messages
+from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, TransferPending, acquire
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import Claim, Holder, new_claim
+from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
+from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import error_messages, spec_errors
-from freehold.conflicts import OwnerDetail
-from freehold.identifiers import InvalidName
-from freehold.identity import Identity
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import Kind
 from freehold.kube.objects import NAMESPACES, Object
-from freehold.lifecycle.surplus import find_stale_claims
-from freehold.permissions import AccessRequest
-from freehold.resolve import Resolved, Unresolved, resolve
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import allowlists, diff, hashes, validation
+from freehold.snowflake.planner.allowlists import AccessRequest
 
 
 class CheckResult(StrEnum):
@@ -119,14 +119,14 @@ async def _run_checks(
         errors = (*_immutable_field_errors(request, spec, stored), *faulty)
         if not faulty:
             # As in admission, build the CREATE statement to detect names that cannot be written in SQL.
-            planning.check_create(kind, spec)
+            diff.check_create(kind, spec)
     except (InvalidName, ValidationError) as error:
         for reason in error_messages(error):
             yield AdmissionFinding(CheckResult.REFUSED, reason)
         return
     for each in errors:
         yield AdmissionFinding(CheckResult.REFUSED, each)
-    for each in planning.spec_warnings(kind, spec):
+    for each in diff.spec_warnings(kind, spec):
         yield AdmissionFinding(CheckResult.NOTE, each)
     if isinstance(resolved, Unresolved):
         yield AdmissionFinding(
@@ -140,11 +140,11 @@ async def _run_checks(
 def _immutable_field_errors(request: ExplainRequest, spec: SnowflakeSpec, stored: Object | None) -> Iterator[str]:
     kind = request.kind
     if stored is not None and (
-        immutable_changes := recreation.recreate_errors(kind, kind.spec.model_validate(stored.spec), spec)
+        immutable_changes := validation.recreate_errors(kind, kind.spec.model_validate(stored.spec), spec)
     ):
-        spec_hash = fingerprint.spec_hash(kind, spec)
-        if not recreation.force_new_confirmed(request.annotations, spec_hash):
-            yield recreation.format_recreate_denial(immutable_changes, spec_hash)
+        spec_hash = hashes.spec_hash(kind, spec)
+        if not validation.force_new_confirmed(request.annotations, spec_hash):
+            yield validation.format_recreate_denial(immutable_changes, spec_hash)
 
 
 async def _check_ownership(
@@ -196,7 +196,7 @@ async def _check_allowlists(
     )
     labels = namespace_object.labels if namespace_object else {}
     usage = AccessRequest.from_spec(request.kind, request.namespace, labels, spec, resolved.names)
-    denial = permissions.check_access(provider.spec, (provider.namespace, provider.name), usage)
+    denial = allowlists.check_access(provider.spec, (provider.namespace, provider.name), usage)
     if denial is None:
         return AdmissionFinding(CheckResult.OK, f"ProviderConfig {provider.namespace}/{provider.name} allows it")
     if denial.reason == "PrivilegedRoleNotAllowed":
@@ -243,7 +243,7 @@ def _format_conflict(held_claim: Claim, requester: Holder, now: datetime) -> str
         else ""
     )
     # A user who can read claims can see their holders anyway.
-    return conflicts.conflict_message(held_claim, requester, OwnerDetail.FULL) + grace_hint
+    return messages.conflict_message(held_claim, requester, OwnerDetail.FULL) + grace_hint
 
 
 def _format_identity_change(held_claim: Claim, identities: tuple[Identity, ...]) -> str:

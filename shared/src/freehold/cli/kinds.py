@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from freehold.cli import console
-from freehold.kinds.kind import Kind
-from freehold.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
 
 
 def kinds() -> None:

@@ -11,12 +11,12 @@ from typing import Any
 import yaml
 from pydantic import ValidationError
 
-from freehold import validation
-from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import Kind
-from freehold.kinds.registry import KINDS, unsupported_fields
-from freehold.kinds.resource import Resource
-from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.api.resource import Resource
+from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import validation
 
 
 class ManifestError(ValueError):

@@ -6,12 +6,12 @@ from typing import Annotated
 
 import typer
 
-from freehold import role_script as script
+from freehold.base.identifiers import InvalidName, split, split_in_database, validate_name
 from freehold.cli import console
 from freehold.cli.kinds import find_kind
-from freehold.identifiers import InvalidName, split, split_in_database, validate_name
-from freehold.kinds.kind import Kind
-from freehold.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.planner import role_script as script
 
 
 def role_script(

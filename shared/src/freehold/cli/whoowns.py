@@ -8,12 +8,20 @@ from typing import Annotated
 
 import typer
 
-from freehold.claim_store import ClaimStore
+from freehold.claims.store import ClaimStore
 from freehold.cli import console
+from freehold.cli.claim_search import (
+    AccountOption,
+    ClaimEntry,
+    ClassOption,
+    ObjectQuery,
+    parse_object_query,
+    print_claims,
+    search_claims,
+    with_liveness,
+)
 from freehold.cli.cluster import ContextOption, run_in_cluster
 from freehold.cli.console import OutputFormat, OutputOption
-from freehold.cli.objects import AccountOption, ClassOption, ObjectQuery, parse_object_query
-from freehold.cli.register import ClaimEntry, print_claims, search_claims, with_liveness
 from freehold.kube.client import KubeClient
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import aiohttp
 import orjson
 
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
 from freehold.kube.errors import error_from_response
 from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, build_url

@@ -8,9 +8,9 @@ from typing import Literal
 
 from pydantic import ValidationError
 
-from freehold.kinds.common import Condition
+from freehold.api.common import Condition
+from freehold.base.text import truncate_middle
 from freehold.kube.objects import Object
-from freehold.kube.text import truncate_middle
 
 MAX_MESSAGE_BYTES = 32768
 """Maximum size of a condition's message."""

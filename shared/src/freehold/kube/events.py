@@ -18,11 +18,11 @@ from uuid import uuid4
 
 from prometheus_client import Counter
 
+from freehold.base.text import micro_time, truncate_middle
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
 from freehold.kube.objects import EVENTS, Object
-from freehold.kube.text import micro_time, truncate_middle
-from freehold.metrics import REGISTRY
+from freehold.telemetry.metrics import REGISTRY
 
 MAX_NOTE_BYTES = 1024
 """The API server's size limit for the note of an Event."""
@@ -174,7 +174,7 @@ class EventRecorder:
 
     def _build_body(
         self, regarding: Object, type: EventType, reason: str, note: str, action: str, now: datetime
-    ) -> Mapping[str, Any]:  # noqa: A002
+    ) -> Mapping[str, Any]:
         return {
             "apiVersion": EVENTS.api_version,
             "kind": EVENTS.kind,

@@ -13,10 +13,10 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from freehold.base.text import micro_time
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import LEASES, Key, Object
-from freehold.kube.text import micro_time
 
 NEVER = float("-inf")
 

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 
 from pydantic import BaseModel
 
-from freehold.kinds.resource import ResourceType
+from freehold.api.resource import ResourceType
 
 M = TypeVar("M", bound=BaseModel)
 

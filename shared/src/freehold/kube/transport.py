@@ -9,15 +9,19 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
+import socket
+import ssl
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, ExitStack, asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import quote
+from urllib.request import getproxies, proxy_bypass
+from weakref import WeakSet, WeakValueDictionary
 
 import aiohttp
 import orjson
@@ -26,14 +30,141 @@ from kubernetes_asyncio.config import ConfigException, load_incluster_config, lo
 from prometheus_client import Counter
 from yarl import URL
 
-from freehold import tenure
-from freehold.kinds.resource import ResourceType
-from freehold.kube import connection
-from freehold.kube.backoff import Backoff
+from freehold.api.resource import ResourceType
+from freehold.base import context
+from freehold.base.backoff import Backoff
+from freehold.base.text import serialize_body
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, connection_error, error_from_response
-from freehold.kube.seats import RequestLimiter
-from freehold.kube.text import serialize_body
-from freehold.metrics import REGISTRY
+from freehold.kube.objects import LEASES
+from freehold.telemetry.metrics import REGISTRY
+
+MAX_EVENT_BYTES = 2**21
+"""Maximum size of a watch event. etcd stores objects of up to 1.5 MiB."""
+
+TCP_TIMEOUT_SECONDS = 10
+"""Time without a packet from the server's kernel after which a connection is considered dead. Kernels answer keep-alive
+probes even when their processes are busy, so load does not end a watch.
+"""
+
+
+def create_session(configuration: Configuration) -> aiohttp.ClientSession:
+    """Create an HTTP session with the CA and client certificate of a loaded configuration.
+
+    The kubernetes_asyncio session is not used. It reads the environment and ~/.netrc in two threads on every request,
+    which takes longer than the request itself, and ~/.netrc entries conflict with the bearer token.
+    """
+    return aiohttp.ClientSession(
+        connector=KeepAliveConnector(_build_tls_context(configuration)), read_bufsize=MAX_EVENT_BYTES
+    )
+
+
+def resolve_proxy(configuration: Configuration) -> str | None:
+    """Return the proxy from a loaded kubeconfig, otherwise from $HTTPS_PROXY and $NO_PROXY, or None."""
+    server = URL(configuration.host or "")
+    if configuration.proxy or proxy_bypass(server.host or ""):
+        return configuration.proxy
+    return getproxies().get(server.scheme)
+
+
+class KeepAliveConnector(aiohttp.TCPConnector):
+    """Connector whose connections detect a network partition."""
+
+    def __init__(self, tls: ssl.SSLContext) -> None:
+        # Python 3.13 requires CA extensions that many cluster CAs lack and that no other client checks.
+        tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        # The watches alone would use up the default connection limit.
+        super().__init__(limit=0, ssl=tls, socket_factory=self._open)
+        self._opened: WeakSet[socket.socket] = WeakSet()
+
+    async def close(self, *, abort_ssl: bool = False) -> None:
+        """Also close sockets that aiohttp has abandoned. A canceled watch would wait for TLS shutdown past loop exit."""
+        await super().close(abort_ssl=abort_ssl)
+        for each in self._opened:
+            with suppress(OSError):
+                each.shutdown(socket.SHUT_RDWR)
+
+    def _open(self, address: aiohttp.AddrInfoType) -> socket.socket:
+        self._opened.add(sock := _create_keepalive_socket(address))
+        return sock
+
+
+def _build_tls_context(configuration: Configuration) -> ssl.SSLContext:
+    context = ssl.create_default_context(cafile=configuration.ssl_ca_cert)
+    if not configuration.verify_ssl:
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    if configuration.cert_file:
+        context.load_cert_chain(configuration.cert_file, configuration.key_file)
+    return context
+
+
+def _create_keepalive_socket(address: aiohttp.AddrInfoType) -> socket.socket:
+    """Create a socket with TCP keep-alive. See Linux tcp(7).
+
+    A watch sends nothing that would reveal a partition, and after a long one the server is slow to retransmit. Other
+    systems, which run only the CLI, lack some of the options.
+    """
+    sock = socket.socket(*address[:3])
+    sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    options = {
+        "TCP_KEEPIDLE": TCP_TIMEOUT_SECONDS // 2,
+        "TCP_KEEPINTVL": 1,
+        "TCP_USER_TIMEOUT": TCP_TIMEOUT_SECONDS * 1000,
+    }
+    for name, value in options.items():
+        if hasattr(socket, name):
+            sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
+    return sock
+
+
+MAX_REQUESTS_PER_TENANT = 4
+"""Concurrent requests per tenant and priority. At 20 ms per response, this is more than one process can handle."""
+
+MAX_PERMIT_SECONDS = 0.5
+"""Time after which a request stops counting against its tenant, so that a few requests that hang, for example on a
+third-party webhook, do not block the tenant.
+"""
+
+MAX_LISTS_PER_TENANT = 2
+"""Concurrent lists per tenant, at any priority. They have their own limit because they may wait for `MAX_LISTS`."""
+
+MAX_LISTS = 8
+"""Concurrent lists per client. More, as at startup, would only be rejected with 429."""
+
+
+class RequestLimiter:
+    """Limits concurrent requests to the API server, per tenant.
+
+    API Priority and Fairness sees Freehold as one client. A tenant that applies thousands of resources would fill both
+    the server's queue and the event loop and delay all other tenants, so its requests wait here instead.
+    """
+
+    def __init__(self) -> None:
+        self._lists = asyncio.Semaphore(MAX_LISTS)
+        self._tenants: WeakValueDictionary[tuple[float | None, str], asyncio.Semaphore] = WeakValueDictionary()
+
+    @asynccontextmanager
+    async def acquire(self, path: ResourceType, *, listing: bool) -> AsyncIterator[None]:
+        """Wait until the current task may send a request. `listing` is true for a request for a page of a list."""
+        priority = context.current_priority()
+        async with AsyncExitStack() as stack:
+            # Lease requests are never limited, because waiting could lose the Lease.
+            if path != LEASES and priority.tenant:
+                rank, count = (None, MAX_LISTS_PER_TENANT) if listing else (priority.rank, MAX_REQUESTS_PER_TENANT)
+                tenant_limit = self._tenants.setdefault((rank, priority.tenant), asyncio.Semaphore(count))
+                await stack.enter_async_context(tenant_limit if listing else _expiring_permit(tenant_limit))
+            if path != LEASES and listing:
+                await stack.enter_async_context(self._lists)
+            yield
+
+
+@asynccontextmanager
+async def _expiring_permit(semaphore: asyncio.Semaphore) -> AsyncIterator[None]:
+    await semaphore.acquire()
+    with ExitStack() as stack:
+        stack.callback(semaphore.release)
+        stack.callback(asyncio.get_running_loop().call_later(MAX_PERMIT_SECONDS, stack.close).cancel)
+        yield
+
 
 MAX_REQUEST_ATTEMPTS = 5
 """Attempts per request before the error is raised to the caller."""
@@ -119,8 +250,8 @@ class Transport:
 
     async def __aenter__(self) -> Self:
         await self._load(self._configuration)
-        self._session = connection.create_session(self._configuration)
-        self._proxy = connection.resolve_proxy(self._configuration)
+        self._session = create_session(self._configuration)
+        self._proxy = resolve_proxy(self._configuration)
         return self
 
     async def __aexit__(
@@ -157,7 +288,7 @@ class Transport:
         failures = 0
         async with self._limiter.acquire(path, listing=method == "GET" and not names):
             while True:
-                if method != "GET" and tenure.current_fencing_token():
+                if method != "GET" and context.current_fencing_token():
                     self.fence()
                 try:
                     async with self._send(

@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from freehold.claims import CLAIM
+from freehold.claims.model import CLAIM
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold_devstack import cnpg
-from freehold_devstack.controlplane import ControlPlane
-from tests.harness.chart import install_without_pods
-from tests.harness.controllers import ControllerProcess
-from tests.integration.postgres.clusters.team import ClusterTenant
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from freehold_devstack.cluster import cnpg
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import ControllerProcess
+from tests.integration.postgres.clusters.tenant import ClusterTenant
 
 
 @pytest.fixture(scope="package")

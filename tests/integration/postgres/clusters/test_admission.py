@@ -10,18 +10,17 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.postgres import actions, managed_roles, wanted
-from freehold.postgres.cluster_status import RoleOwner
-from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.names import MAX_NAME_LENGTH, ClusterNames, DatabaseNames
-from freehold.postgres.normal_form import build_merge_patch
-from freehold.postgres.objects import BACKUPS, SCHEDULED_BACKUPS, ChildOwner
-from tests.integration.postgres.clusters.team import ClusterTenant, condition
-from tests.unit.postgres.specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STORE, effective
+from freehold.postgres.api.children import BACKUPS, SCHEDULED_BACKUPS, ChildOwner
+from freehold.postgres.api.cluster import RoleOwner
+from freehold.postgres.api.common import CLUSTERS, DATABASES, MAX_NAME_LENGTH, ClusterNames, DatabaseNames
+from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.cnpg import desired, operations, roles
+from freehold.postgres.cnpg.diff import build_merge_patch
+from tests.harness.postgres_specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STORE, effective
+from tests.integration.postgres.clusters.tenant import ClusterTenant, condition
 
 
-def _assert_admitted(tenant: ClusterTenant, desired: wanted.DesiredObject) -> Object:
+def _assert_admitted(tenant: ClusterTenant, desired: desired.DesiredObject) -> Object:
     """Create an object as a dry run and return it. Assert that no field is pruned and no patch is needed."""
     stored = tenant.runner.run(tenant.kube.create(desired.resource_type, desired.body, tenant.namespace, dry_run=True))
     assert _contains(stored.spec, desired.body["spec"]), "the schema has pruned a field"
@@ -37,9 +36,9 @@ def _contains(stored: Any, expected: Any) -> bool:
     return bool(stored == expected)
 
 
-def _cluster(tenant: ClusterTenant, **spec: Any) -> wanted.DesiredObject:
+def _cluster(tenant: ClusterTenant, **spec: Any) -> desired.DesiredObject:
     owner = ChildOwner(CLUSTERS, tenant.namespace, "orders", "u-1")
-    return next(wanted.desired_cluster_objects(effective(**spec), owner, "orders-secret", None))
+    return next(desired.desired_cluster_objects(effective(**spec), owner, "orders-secret", None))
 
 
 def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: ClusterTenant) -> None:
@@ -47,7 +46,7 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     store = {**STORE, "endpointURL": "https://s3.example", "wal": {"compression": "gzip"}, "retentionPolicy": "7d"}
     backup = {**FULL_CNPG["backup"], "barmanObjectStore": store}
     tenant.apply_class(FULL_CLASS, **{**FULL_CNPG, "connectionPooler": {}, "backup": backup})
-    requests = {actions.RESTART_ANNOTATION: "1", actions.BACKUP_ANNOTATION: "1"}
+    requests = {operations.RESTART_ANNOTATION: "1", operations.BACKUP_ANNOTATION: "1"}
     declare = partial(tenant.apply_cluster, "orders", annotations=requests, **{**FULL, "hibernated": False})
     declare()
     for type_, reason in (
@@ -57,7 +56,7 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     ):
         tenant.wait_for_reason("orders", type_, reason)
     assert {each.spec["method"] for each in tenant.list_all(BACKUPS)} == {"volumeSnapshot", "plugin"}
-    for path, name in wanted.optional_children(ClusterNames(tenant.namespace, "orders")):
+    for path, name in desired.optional_children(ClusterNames(tenant.namespace, "orders")):
         tenant.wait_for(path, name)
     # Any further write by the controller is now denied and would show in the conditions.
     tenant.forbid_writes()
@@ -112,18 +111,18 @@ def test_fully_configured_database_is_admitted(tenant: ClusterTenant) -> None:
     names = DatabaseNames(tenant.namespace, "app", "kv", tenant.namespace)
     _assert_admitted(
         tenant,
-        wanted.desired_database(entry, names, "orders", ChildOwner(DATABASES, tenant.namespace, "app", "u-2"), None),
+        desired.desired_database(entry, names, "orders", ChildOwner(DATABASES, tenant.namespace, "app", "u-2"), None),
     )
 
 
 def test_roles_are_admitted_and_defaults_need_no_second_patch(tenant: ClusterTenant) -> None:
     owner = RoleOwner(namespace=tenant.namespace, name="app", uid="u-2")
     intents = (
-        managed_roles.RoleIntent("kv_rw", "app-kv-rw"),
-        managed_roles.RoleIntent("kv_ro", "app-kv-ro", exists=False),
+        roles.RoleIntent("kv_rw", "app-kv-rw"),
+        roles.RoleIntent("kv_ro", "app-kv-ro", exists=False),
     )
-    claimant = managed_roles.RoleRequester(owner, datetime.now(UTC), intents)
-    merged = managed_roles.merge_roles([claimant], managed_roles.RoleState({"kv_ro": owner, "kv_rw": owner}))
+    claimant = roles.RoleRequester(owner, datetime.now(UTC), intents)
+    merged = roles.merge_roles([claimant], roles.RoleState({"kv_ro": owner, "kv_rw": owner}))
     desired = _cluster(tenant)
     desired.body["spec"]["managed"] = {"roles": list(merged.items)}
     stored = _assert_admitted(tenant, desired)

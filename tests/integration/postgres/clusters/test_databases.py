@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from freehold.kube.objects import NAMESPACES, SECRETS
-from freehold.postgres.common import DATABASES
-from freehold.postgres.names import DatabaseNames
-from freehold.postgres.placing import RETAINED_FROM_ANNOTATION
-from tests.integration.postgres.clusters.team import ClusterTenant
+from freehold.postgres.api.common import DATABASES, DatabaseNames
+from freehold.postgres.cnpg.ownership import RETAINED_FROM_ANNOTATION
+from tests.integration.postgres.clusters.tenant import ClusterTenant
 
 
 def test_foreground_deletion_keeps_retained_secrets_in_both_namespaces(tenant: ClusterTenant) -> None:

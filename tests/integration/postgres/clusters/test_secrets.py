@@ -6,8 +6,8 @@ import base64
 from typing import Any
 
 from freehold.kube.objects import SECRETS, Object
-from freehold.postgres.objects import CNPG_CLUSTERS
-from tests.integration.postgres.clusters.team import ClusterTenant
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from tests.integration.postgres.clusters.tenant import ClusterTenant
 
 EXTERNAL_SECRET: dict[str, Any] = {"passwordConfig": {"superuserExternalSecretRef": {"name": "brought"}}}
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from freehold.postgres.common import CLUSTERS
-from freehold.postgres.objects import CNPG_CLUSTERS, OBJECT_STORES, SCHEDULED_BACKUPS
-from freehold_devstack import cnpg
-from tests.integration.postgres.clusters.team import ClusterTenant
-from tests.unit.postgres.specs import STORE
+from freehold.postgres.api.children import CNPG_CLUSTERS, OBJECT_STORES, SCHEDULED_BACKUPS
+from freehold.postgres.api.common import CLUSTERS
+from freehold_devstack.cluster import cnpg
+from tests.harness.postgres_specs import STORE
+from tests.integration.postgres.clusters.tenant import ClusterTenant
 
 
 def test_cloudnativepg_can_be_removed_and_reinstalled(tenant: ClusterTenant) -> None:

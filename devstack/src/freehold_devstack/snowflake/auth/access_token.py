@@ -5,8 +5,9 @@ import hmac
 from collections.abc import Iterator, Mapping
 
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, require_enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value, as_mapping
-from freehold_devstack.snowflake.errors import LoginError
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_mapping
+from freehold_devstack.snowflake.sql.errors import LoginError
+from freehold_devstack.snowflake.sql.values import Value
 
 TOKENS = "PROGRAMMATIC_ACCESS_TOKENS"
 """User property that maps token names to tokens."""

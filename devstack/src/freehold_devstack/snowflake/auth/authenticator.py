@@ -13,11 +13,11 @@ from freehold_devstack.snowflake.auth.oauth import ExternalOAuth, OAuthAuthentic
 from freehold_devstack.snowflake.auth.password import PasswordAuthenticator
 from freehold_devstack.snowflake.auth.policies import LoginPolicy
 from freehold_devstack.snowflake.auth.workload_identity import WorkloadIdentityAuthenticator
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
-from freehold_devstack.snowflake.context import AccountIdentity
-from freehold_devstack.snowflake.errors import LoginError, session_lost
-from freehold_devstack.snowflake.network_access import allows_address, effective_policy
-from freehold_devstack.snowflake.sessions import Session
+from freehold_devstack.snowflake.catalog.context import AccountIdentity
+from freehold_devstack.snowflake.catalog.network_access import allows_address, effective_policy
+from freehold_devstack.snowflake.catalog.sessions import Session
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import LoginError, session_lost
 
 
 class Authenticator:

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Mapping
 
-from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.jws import InvalidTokenError, PublicKey
+from freehold_devstack.snowflake.auth import jws
+from freehold_devstack.snowflake.auth.jws import InvalidTokenError, PublicKey
 
 
 class TrustedIssuers:

@@ -4,12 +4,12 @@ import base64
 import hashlib
 import uuid
 
-from freehold_devstack.snowflake import jws
+from freehold_devstack.snowflake.auth import jws
+from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, find_user, require_enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
-from freehold_devstack.snowflake.context import AccountIdentity
-from freehold_devstack.snowflake.errors import LoginError
-from freehold_devstack.snowflake.jws import InvalidTokenError
+from freehold_devstack.snowflake.catalog.context import AccountIdentity
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import LoginError
 
 MAX_TOKEN_LIFETIME_SECONDS = 3600
 """Maximum token lifetime counted from `iat`, regardless of `exp`."""

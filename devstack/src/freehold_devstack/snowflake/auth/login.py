@@ -4,9 +4,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
-from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, LoginError
-from freehold_devstack.snowflake.payloads import LoginData
+from freehold_devstack.snowflake.auth.payloads import LoginData
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import UNKNOWN_NUMBER, LoginError
 
 PASSWORD = "SNOWFLAKE"  # noqa: S105 - authenticator name, not a password
 KEY_PAIR = "SNOWFLAKE_JWT"

@@ -4,12 +4,12 @@ import uuid
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake import jws
+from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.jws import ExpiredTokenError, InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, find_user, require_enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
-from freehold_devstack.snowflake.errors import LoginError
-from freehold_devstack.snowflake.jws import ExpiredTokenError, InvalidTokenError
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import LoginError
 
 CLOCK_SKEW_SECONDS = 60
 """Tolerance for an `iat` in the future."""

@@ -7,8 +7,8 @@ from collections import Counter
 from dataclasses import replace
 
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, check_lock, find_user, require_enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
-from freehold_devstack.snowflake.errors import LoginError
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import LoginError
 
 MAX_FAILED_ATTEMPTS = 5
 """Number of consecutive wrong passwords that locks a user."""

@@ -6,7 +6,7 @@ from typing import Literal
 
 from freehold_devstack.snowflake.auth import login as words
 from freehold_devstack.snowflake.auth.login import LoginAttempt
-from freehold_devstack.snowflake.errors import LoginError
+from freehold_devstack.snowflake.sql.errors import LoginError
 
 AuthMethod = Literal["ALL", "KEYPAIR", "OAUTH", "PASSWORD", "PROGRAMMATIC_ACCESS_TOKEN", "WORKLOAD_IDENTITY"]
 """Method names in an authentication policy. Browser-based methods are omitted."""

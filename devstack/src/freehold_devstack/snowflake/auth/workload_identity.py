@@ -2,12 +2,13 @@
 
 from collections.abc import Mapping
 
-from freehold_devstack.snowflake import jws
+from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, require_enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value
-from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, LoginError
-from freehold_devstack.snowflake.jws import InvalidTokenError
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.errors import UNKNOWN_NUMBER, LoginError
+from freehold_devstack.snowflake.sql.values import Value
 
 PROPERTY = "WORKLOAD_IDENTITY"
 DEFAULT_AUDIENCE = "snowflakecomputing.com"

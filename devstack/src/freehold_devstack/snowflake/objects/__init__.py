@@ -1,16 +1,18 @@
-"""Object type declarations. To add a type, add a module that defines `TYPE` to this package."""
+"""Object type declarations. To add a type, add a module that defines `TYPE` to the package of its family."""
 
 import importlib
 import pkgutil
 from functools import cache
 
-from freehold_devstack.snowflake.object_type import ObjectType
-from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.object_type import ObjectType
+from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
 
 
 @cache
 def load() -> TypeRegistry:
     """Return all declared types by kind."""
-    modules = (importlib.import_module(f"{__name__}.{module.name}") for module in pkgutil.iter_modules(__path__))
-    declared: list[ObjectType] = [module.TYPE for module in modules]
+    modules = (importlib.import_module(module.name) for module in pkgutil.walk_packages(__path__, f"{__name__}."))
+    declared: list[ObjectType] = [
+        module.TYPE for module in modules if isinstance(getattr(module, "TYPE", None), ObjectType)
+    ]
     return TypeRegistry(declared)

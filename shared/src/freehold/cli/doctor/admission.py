@@ -9,14 +9,14 @@ from datetime import datetime
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
 
+from freehold.api.resource import ResourceType
+from freehold.catalog.resolve import live_getter
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import REAPPLY_REMEDY, WEBHOOK, Installation
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS
 from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS as CONFIGURATIONS
-from freehold.resolve import live_getter
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 _RENEWAL_OVERDUE_FRACTION = 0.1
 """Renewal is overdue below this fraction of remaining lifetime. cert-manager renews at one third."""

@@ -13,14 +13,14 @@ from pydantic import ValidationError
 from rich.table import Table
 from rich.text import Text
 
+from freehold.catalog.resolve import format_validation_error
 from freehold.cli import console
 from freehold.cli.cluster import ContextOption, run_in_cluster
-from freehold.cli.doctor import admission, chart, members, resources
+from freehold.cli.doctor import admission, resources, sharding
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
-from freehold.cli.doctor.installation import Installation, find_installations
+from freehold.cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden
-from freehold.resolve import format_validation_error
 
 Check = Callable[[Installation], Findings]
 DoctorReport = Mapping[str, Sequence[Finding]]
@@ -49,14 +49,14 @@ def doctor(
     Nothing is changed. Exits with 1 when a check finds an error, and with 2 when no installation can be reached.
     """
     checks: Mapping[str, Check] = {
-        "deployments": chart.check_deployments,
-        "crds": chart.check_crds,
-        "rbac": chart.check_rbac,
+        "deployments": check_deployments,
+        "crds": check_crds,
+        "rbac": check_rbac,
         "certificates": admission.check_certificates,
         "webhook": admission.check_webhook,
         "policies": admission.check_policies,
-        "leases": members.check_leases,
-        "clock": members.check_clocks,
+        "leases": sharding.check_leases,
+        "clock": sharding.check_clocks,
         "providers": resources.check_providers,
         "privileges": partial(_check_privileges_if_available, provider=provider),
         "resources": resources.check_resources,

@@ -5,16 +5,25 @@ Installations are discovered from their Deployments, because Helm release record
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import asyncio
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from importlib.metadata import version
+from itertools import product
 from typing import Any
 
-from freehold.kinds.kind import Domain
-from freehold.kinds.resource import ResourceType
-from freehold.kinds.resources import DECLARED_KINDS
-from freehold.kinds.utility.declaration import DeclaredKind
+from freehold.api.resource import Domain, ResourceType
+from freehold.catalog import rbac
+from freehold.catalog.registry import DECLARED_KINDS
+from freehold.catalog.resolve import live_getter
+from freehold.claims.declaration import DeclaredKind
+from freehold.claims.model import CLAIM
+from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
+from freehold.kube import probes
 from freehold.kube.client import KubeClient
-from freehold.kube.objects import Object
+from freehold.kube.conditions import is_established, serves_version
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Object
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 DEPLOYMENTS = ResourceType("apps", "v1", "deployments", "Deployment")
 
@@ -95,3 +104,109 @@ async def find_installations(kube: KubeClient, namespace: str | None) -> Sequenc
         component = each.labels[_COMPONENT_LABEL]
         releases.setdefault((each.namespace, each.name.removesuffix(f"-{component}")), {})[component] = each
     return [Installation(kube, *release, deployments) for release, deployments in releases.items()]
+
+
+_MAX_CONCURRENT_REVIEWS = 20
+
+_LEASE_RULE = rbac.PolicyRule(LEASES.group, (LEASES.plural,), (*rbac.READ, "create", "update", "delete"))
+
+
+async def check_deployments(installation: Installation) -> Findings:
+    """Check that all replicas are ready and that the CLI version matches. Warn if the emulator is installed."""
+    if (cli_version := version("freehold")) != installation.version:
+        message = f"this command is of version {cli_version} and the installation of {installation.version}"
+        yield Finding(
+            FindingStatus.WARNING, message, "use the installation's version: CRDs and RBAC are judged by this one"
+        )
+    kubectl = f"kubectl -n {installation.namespace}"
+    for component, deployment in installation.deployments.items():
+        ready, desired = deployment.status.get("readyReplicas", 0), deployment.spec["replicas"]
+        message = f"{deployment.name}: {ready} of {desired} replicas ready"
+        pods = f"{kubectl} describe pods -l app.kubernetes.io/component={component}"
+        if not desired:
+            yield Finding(FindingStatus.WARNING, message, f"{kubectl} scale deployment/{deployment.name} --replicas=1")
+        elif ready < desired:
+            yield Finding(FindingStatus.WARNING if ready else FindingStatus.ERROR, message, pods)
+        elif deployment.status.get("unavailableReplicas"):
+            yield Finding(FindingStatus.WARNING, f"{message}, and a rollout waits for a new pod", pods)
+        else:
+            yield Finding(FindingStatus.OK, message)
+    for deployment in await installation.kube.list_all(
+        DEPLOYMENTS, installation.namespace, label_selector=EMULATOR_LABEL
+    ):
+        message = f"{deployment.name} is a Snowflake emulator, which is not for production"
+        yield Finding(FindingStatus.WARNING, message, "install production releases without emulator.enabled")
+
+
+async def check_crds(installation: Installation) -> Findings:
+    """Check that every required CRD is served and has the version of the installation."""
+    paths = [CLAIM.path, PROVIDER_CONFIG.path, *(each.resource.path for each in installation.enabled_kinds)]
+    crds = await asyncio.gather(
+        *(live_getter(installation.kube)(CUSTOM_RESOURCE_DEFINITIONS, "", path.crd_name) for path in paths)
+    )
+    problems: dict[str, list[str]] = {}
+    for path, each in zip(paths, crds, strict=True):
+        if problem := _crd_problem(path, each, installation.version):
+            problems.setdefault(problem, []).append(path.kind)
+    for problem, kinds in problems.items():
+        remedy = (
+            f"{REAPPLY_REMEDY}; with crds.enabled=false, upgrade freehold-crds or kubectl apply --server-side -f crds/"
+        )
+        yield Finding(FindingStatus.ERROR, f"{problem}: {summarize_names(kinds)}", remedy)
+    if not problems:
+        yield Finding(FindingStatus.OK, f"all {len(paths)} are established and serve {CLAIM.path.version}")
+
+
+async def check_rbac(installation: Installation) -> Findings:
+    """Check that each service account has the RBAC permissions that the enabled kinds require."""
+    semaphore = asyncio.Semaphore(_MAX_CONCURRENT_REVIEWS)
+
+    async def missing_permission(subject: probes.AccessSubject, request: Mapping[str, str]) -> str:
+        async with semaphore:
+            allowed = await probes.is_authorized(installation.kube, subject, **request)
+        return "" if allowed else "{verb} {resource}/{subresource}".format_map(request).rstrip("/")
+
+    for component in installation.deployments:
+        name = installation.pod_spec(component)["serviceAccountName"]
+        subject = probes.service_account_subject(installation.namespace, name)
+        results = await asyncio.gather(
+            *(missing_permission(subject, each) for each in _access_requests(installation, component))
+        )
+        if missing := set(filter(None, results)):
+            yield Finding(FindingStatus.ERROR, f"{name} may not {summarize_names(missing)}", REAPPLY_REMEDY)
+        else:
+            yield Finding(FindingStatus.OK, f"{name} has all {len(results)} permissions that were checked")
+
+
+def _crd_problem(path: ResourceType, crd: Object | None, expected_version: str) -> str | None:
+    if crd is None:
+        return "missing"
+    if crd.deleting:
+        return "being deleted"
+    if not is_established(crd):
+        return "not established"
+    if not serves_version(crd, path.version):
+        return f"not serving {path.version}"
+    installed = crd.labels.get(VERSION_LABEL, expected_version)
+    return None if installed == expected_version else f"of version {installed}, not {expected_version}"
+
+
+def _access_requests(installation: Installation, component: str) -> Iterator[Mapping[str, str]]:
+    for rule, namespace in _required_rules(installation, component):
+        for resource_path, verb, name in product(rule.resources, rule.verbs, rule.names[:1] or ("",)):
+            resource, _, subresource = resource_path.partition("/")
+            target = {"namespace": namespace, "name": name}
+            yield {"verb": verb, "group": rule.group, "resource": resource, "subresource": subresource, **target}
+
+
+def _required_rules(installation: Installation, component: str) -> Iterator[tuple[rbac.PolicyRule, str]]:
+    """Yield each required rule with its namespace. An empty namespace means cluster-wide."""
+    enabled = installation.enabled_kinds
+    if component == WEBHOOK:
+        yield from product(rbac.webhook_rules(enabled, PROVIDER_CONFIG), [""])
+        return
+    yield from product(rbac.controller_rules(Domain(component), enabled, PROVIDER_CONFIG), [""])
+    yield from product(
+        rbac.child_rules(Domain(component), enabled), installation.flag_values("watch-namespaces") or [""]
+    )
+    yield _LEASE_RULE, installation.namespace

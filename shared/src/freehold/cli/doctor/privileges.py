@@ -3,20 +3,19 @@ from __future__ import annotations
 import os
 from collections.abc import Collection, Iterator, Mapping
 
-from freehold import role_script
+from freehold.catalog.resolve import Provider, live_getter
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
 from freehold.cli.doctor.installation import EMULATOR_LABEL, Installation
 from freehold.cli.doctor.resources import not_ready_reason
-from freehold.cli.plan.access import USER_VARIABLE, LoginResolver
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.kind import Kind
+from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
 from freehold.kube.objects import Object
-from freehold.login_policy import LoginPolicy
-from freehold.resolve import Provider, live_getter
-from freehold.snowflake.client import SnowflakeClient
-from freehold.snowflake.errors import ConfigurationError, SnowflakeError
-from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.visibility import FULL_VISIBILITY_PRIVILEGES
+from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES, SnowflakeClient
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.planner import role_script
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.sql.query_tag import QueryTag
 
 
 async def check_privileges(installation: Installation, provider: str | None) -> Findings:

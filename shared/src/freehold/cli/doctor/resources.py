@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from freehold.claim_rules import Liveness
-from freehold.claim_store import ClaimStore
+from freehold.api.resource import Domain, ResourceType
+from freehold.claims.rules import Liveness
+from freehold.claims.store import ClaimStore
+from freehold.cli.claim_search import search_claims, with_liveness
 from freehold.cli.cluster import ListCache
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
 from freehold.cli.doctor.installation import Installation
-from freehold.cli.register import search_claims, with_liveness
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.kind import Domain
-from freehold.kinds.resource import ResourceType
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 
 def not_ready_reason(resource: Object) -> tuple[str, str] | None:

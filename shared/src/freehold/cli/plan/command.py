@@ -2,28 +2,118 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Generator, Mapping, Sequence
 from enum import StrEnum
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, TypeVar
 
 import typer
+from pydantic import ValidationError
 from typer.core import TyperCommand
 
+from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
+from freehold.base.identifiers import InvalidName
+from freehold.base.sql import Sql
+from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.cli import console
 from freehold.cli.cluster import ContextOption, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
-from freehold.cli.manifests import ManifestError, load_manifests
-from freehold.cli.plan import offline as offline_plan
-from freehold.cli.plan import postgres, printing
-from freehold.cli.plan.entries import PlanAction, PlanEntry
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.cli.manifests import (
+    InvalidManifest,
+    ManifestError,
+    error_messages,
+    load_manifests,
+    manifest_namespace,
+    spec_errors,
+)
+from freehold.cli.plan import postgres
+from freehold.cli.plan.output import PlanAction, PlanEntry, print_markdown, print_text
 from freehold.kube.client import KubeClient
-from freehold.login_policy import LoginPolicy
-from freehold.options import DEFAULT_ALLOWED_HOSTS
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import ResourceRef, find_references, with_resolved_names
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.simulate import plan_create
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import LoginPolicy
+
+T = TypeVar("T")
+
+
+def print_offline_plan(manifests: Sequence[Mapping[str, Any]]) -> bool:
+    """Print the statements that would create all objects from scratch. Return True if any manifest is invalid.
+
+    Cross-field rules and name conflicts are only checked by the API server. Use `kubectl apply --dry-run=server`.
+    """
+    by_key = {(each["kind"], manifest_namespace(each), each["metadata"]["name"]): each for each in manifests}
+    failed = False
+    for manifest in manifests:
+        title = f"{manifest['kind']} {manifest_namespace(manifest)}/{manifest['metadata']['name']}"
+        console.out.print(f"-- {title}", style="dim", markup=False)
+        try:
+            statements, warnings = _create_statements(KINDS[manifest["kind"]], manifest, by_key)
+        except (InvalidManifest, InvalidName, LookupError, ValidationError) as error:
+            failed = True
+            for line in error_messages(error):
+                console.error(f"{title}: {line}")
+            continue
+        for statement in statements:
+            console.out.print(f"{statement};", markup=False)
+        for warning in warnings:
+            console.warning(f"{title}: {warning}")
+    return failed
+
+
+def _create_statements(
+    kind: Kind, manifest: Mapping[str, Any], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
+) -> tuple[tuple[Sql, ...], tuple[str, ...]]:
+    """Return the statements that create the object of a manifest, and any warnings."""
+    spec = kind.spec.model_validate(manifest.get("spec", {}))
+    if errors := spec_errors(kind, spec):
+        raise InvalidManifest(errors)
+    namespace = manifest_namespace(manifest)
+    references = {
+        each.field: _resolve_offline(
+            KINDS[each.kind].resolve_name_parts(_referenced_spec(each, manifests), each.namespace, KINDS), manifests
+        )
+        for each in find_references(spec, namespace)
+    }
+    resolved_spec = with_resolved_names(spec, references)
+    statements: list[Sql] = []
+    warnings = list(diff.spec_warnings(kind, spec))
+    for name in _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests):
+        if bulk_grant := bulk_grants.parse_bulk_grant(name):
+            warnings.append(f"{name} is granted on each object by itself; which these are, {bulk_grant.query} tells")
+            continue
+        statements += plan_create(kind, kind.target_for(name), resolved_spec)
+    return tuple(statements), tuple(warnings)
+
+
+def _resolve_offline(
+    resolution: Generator[ResourceRef, SnowflakeSpec, T], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
+) -> T:
+    """Run a name resolution, looking up each referenced resource in the manifests."""
+    try:
+        reference = next(resolution)
+        while True:
+            reference = resolution.send(_referenced_spec(reference, manifests))
+    except StopIteration as done:
+        result: T = done.value
+        return result
+
+
+def _referenced_spec(
+    reference: ResourceRef, manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
+) -> SnowflakeSpec:
+    manifest = manifests.get((reference.kind, reference.namespace, reference.name))
+    if manifest is None:
+        target = f"{reference.kind} {reference.namespace}/{reference.name}"
+        raise LookupError(f"spec.{reference.field} names {target}, which no file holds: give its file, too")
+    return KINDS[reference.kind].spec.model_validate(manifest["spec"])
+
 
 EXIT_CHANGES = 2
 """Exit code for a plan with changes. 0 means no changes, and 1 means a denial or an unknown result.
@@ -99,7 +189,7 @@ def plan(
     if offline:
         if postgres_manifests:
             console.err.print(f"{', '.join(_POSTGRES_KINDS)} are left out: what comes of them hangs on what is there")
-        raise typer.Exit(EXIT_FAILURE if offline_plan.print_offline_plan(object_manifests) else 0)
+        raise typer.Exit(EXIT_FAILURE if print_offline_plan(object_manifests) else 0)
     snowflake_planner = (
         _snowflake_planner(snowflake_manifests, allowed_hosts, prune, selector) if snowflake_manifests else None
     )
@@ -112,9 +202,9 @@ def plan(
     if output is PlanFormat.JSON:
         console.print_json([each.to_json() for each in entries])
     elif output is PlanFormat.MARKDOWN:
-        printing.print_markdown(entries)
+        print_markdown(entries)
     else:
-        printing.print_text(entries)
+        print_text(entries)
     if any(each.action is PlanAction.REFUSE for each in entries):
         raise typer.Exit(EXIT_FAILURE)
     raise typer.Exit(EXIT_CHANGES if any(each.action.is_change for each in entries) else 0)

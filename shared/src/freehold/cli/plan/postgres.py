@@ -11,35 +11,37 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from freehold import conflicts
-from freehold.claim_contest import Acquired, ClaimConflict, acquire
-from freehold.claim_store import ClaimStore
-from freehold.claims import OwnershipProof, new_claim
+from freehold.admission import validate_postgres
+from freehold.admission.validate_postgres import PARENT_CHECKS
+from freehold.api.model import Model
+from freehold.api.resource import ResourceType
+from freehold.base.identity import Identity, Name
+from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.catalog.resolve import Unresolved, live_getter, resolve_account
+from freehold.claims import messages
+from freehold.claims.acquire import Acquired, ClaimConflict, acquire
+from freehold.claims.declaration import CustomKind
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import OwnershipProof, new_claim
+from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import error_messages, manifest_namespace
-from freehold.cli.plan.entries import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.cli.plan.resources import apply_manifest, overlay_manifests, resource_holder
-from freehold.conflicts import OwnerDetail
-from freehold.identity import Identity, Name
-from freehold.kinds.model import Model
-from freehold.kinds.resource import ResourceType
-from freehold.kinds.resources import CUSTOM_KINDS
-from freehold.kinds.utility.declaration import CustomKind
+from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold.cli.plan.snowflake import apply_manifest, overlay_manifests, resource_holder
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
-from freehold.postgres import admission, cnpg_cluster, credentials, ownership, parameters, placing, removal, wanted
-from freehold.postgres.admission import PARENT_CHECKS
-from freehold.postgres.cluster import PostgresClusterSpec
-from freehold.postgres.clusterclass import PostgresClusterClassSpec
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold.postgres.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec, referenced_cluster
-from freehold.postgres.effective import EffectiveSpec, merge_with_class
-from freehold.postgres.names import ClusterNames, DatabaseNames
-from freehold.postgres.normal_form import build_merge_patch
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
-from freehold.postgres.ownership import Ownership, OwnershipCheck
-from freehold.postgres.wanted import DesiredObject
-from freehold.resolve import Unresolved, live_getter, resolve_account
+from freehold.postgres.api import parameters
+from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
+from freehold.postgres.api.cluster import PostgresClusterSpec
+from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ClusterNames, DatabaseNames
+from freehold.postgres.api.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
+from freehold.postgres.cnpg import cluster, ownership, secrets
+from freehold.postgres.cnpg.desired import DesiredObject, desired_cluster_objects, desired_database, undesired_children
+from freehold.postgres.cnpg.diff import build_merge_patch
+from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
+from freehold.postgres.sql import statements
 
 PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
 """Resource types that are planned, in dependency order."""
@@ -124,7 +126,7 @@ class _PostgresPlanner:
         reference = parent_check.reference(spec, resource.namespace)
         parent = await self._get(parent_check.path, reference.namespace, reference.name)
         if parent is None:
-            raise _PlanDenied(admission.format_parent_missing(reference))
+            raise _PlanDenied(validate_postgres.format_parent_missing(reference))
         return parent
 
     def _check_admission(
@@ -161,7 +163,7 @@ class _PostgresPlanner:
         for identity in kind.claims(spec, resource.key, account.key):
             outcome = await acquire(self._store, new_claim(identity, account.name, requester), dry_run=True)
             if isinstance(outcome, ClaimConflict):
-                raise _PlanDenied(conflicts.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
+                raise _PlanDenied(messages.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
             evidence.append(outcome.claim.spec.evidence if isinstance(outcome, Acquired) else None)
         return evidence[0] if evidence else None
 
@@ -171,9 +173,9 @@ class _PostgresPlanner:
         owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
         names = ClusterNames(resource.namespace, resource.name)
         published = (resource.status.get("resources") or {}).get("superUserSecretRef") or {}
-        secret = credentials.superuser_secret_name(effective.spec, published.get("name"), names)
+        secret = secrets.superuser_secret_name(effective.spec, published.get("name"), names)
         cluster = await self._get_child(CNPG_CLUSTERS, names.namespace, names.cluster)
-        objects = {each.name: each for each in wanted.desired_cluster_objects(effective, owner, secret, cluster)}
+        objects = {each.name: each for each in desired_cluster_objects(effective, owner, secret, cluster)}
         for each in objects.values():
             if each.resource_type is CNPG_CLUSTERS:
                 check = _check_cluster_ownership(resource, cluster, owner, evidence)
@@ -183,12 +185,12 @@ class _PostgresPlanner:
             else:
                 existing = await self._get_child(each.resource_type, each.namespace, each.name)
                 yield _plan_child(
-                    resource.key, each, existing, placing.check_child_ownership(existing, owner) if existing else None
+                    resource.key, each, existing, ownership.check_child_ownership(existing, owner) if existing else None
                 )
-        for path, name in wanted.undesired_children(names, objects):
+        for path, name in undesired_children(names, objects):
             existing = await self._get_child(path, names.namespace, name)
             if existing is not None and (
-                placing.is_owned_by(existing, owner) or placing.was_retained_by(existing, owner)
+                ownership.is_owned_by(existing, owner) or ownership.was_retained_by(existing, owner)
             ):
                 yield PlanEntry(resource.key, f"{path.kind} {name}", PlanAction.DROP)
 
@@ -202,15 +204,15 @@ class _PostgresPlanner:
         for entry in spec.databases:
             names = DatabaseNames(resource.namespace, resource.name, entry.name, cluster.namespace)
             existing = await self._get_child(CNPG_DATABASES, cluster.namespace, names.cnpg_database)
-            desired = wanted.desired_database(entry, names, cluster.name, owner, existing)
+            desired = desired_database(entry, names, cluster.name, owner, existing)
             adopts = entry.adoption_policy == "adopt"
-            check = placing.check_child_ownership(existing, owner, adopt=adopts) if existing else None
+            check = ownership.check_child_ownership(existing, owner, adopt=adopts) if existing else None
             role_notes = (f"role {role} is made" for role in entry.role_fields.values() if role not in existing_roles)
             yield _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
         before = self._stored.get(resource.key)
         for entry in before.parsed(PostgresDatabaseSpec).databases if before else ():
             if entry.name not in {each.name for each in spec.databases}:
-                retained = removal.should_retain(
+                retained = statements.should_retain(
                     entry.deletion_policy, await self._database_evidence(resource, spec, entry.name)
                 )
                 reason = "it isn't declared any more, and stays: its deletionPolicy is Retain" if retained else ""
@@ -272,7 +274,7 @@ def _deferred_changes(effective: EffectiveSpec, live: Object | None) -> list[str
     """Describe changes that are held back: a major upgrade, and parameters that others have set."""
     if live is None:
         return []
-    change = cnpg_cluster.pending_upgrade(effective, live)
+    change = cluster.pending_upgrade(effective, live)
     contested = parameters.plan_parameters(effective.settings.postgresql_config or {}, live).conflicts
     return [*([str(change)] if change else []), *map(str, contested)]
 

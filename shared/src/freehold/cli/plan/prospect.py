@@ -2,12 +2,26 @@
 
 from __future__ import annotations
 
-from freehold.claims import OwnershipProof
-from freehold.cli.plan.access import PlanLogin
-from freehold.cli.plan.entries import PlanAction, PlanEntry
+from freehold.api.reasons import Reason
+from freehold.claims.model import OwnershipProof
+from freehold.cli.plan.login import PlanLogin
+from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key
-from freehold.lifecycle import lock_out
-from freehold.lifecycle.decision import (
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.observer import grants, preflight
+from freehold.snowflake.observer.observer import Observer, future_owner
+from freehold.snowflake.observer.preflight import check_parents
+from freehold.snowflake.planner.decide import check_paused, decide
+from freehold.snowflake.planner.decide_deletion import (
+    check_drop_lockout,
+    check_update_lockout,
+    decide_deletion,
+    retention_reason,
+)
+from freehold.snowflake.planner.simulate import FinalDecision, plan_statements, simulate
+from freehold.snowflake.planner.state import (
     Absence,
     Blocked,
     Create,
@@ -19,17 +33,6 @@ from freehold.lifecycle.decision import (
     ReportDrift,
     Update,
 )
-from freehold.lifecycle.foresight import FinalDecision, plan_statements, simulate
-from freehold.lifecycle.reasons import Reason
-from freehold.lifecycle.removal import decide_deletion, retention_reason
-from freehold.lifecycle.upkeep import check_paused, decide
-from freehold.observation import Observation
-from freehold.snowflake import teardown, transfer
-from freehold.snowflake.birth import future_owner
-from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.preflight import check_parents
-from freehold.snowflake.sight import Observer
 
 _POSTPONING_REASONS = frozenset({Reason.RECONCILE_PAUSED, Reason.DEPENDENCY_NOT_READY})
 """Reasons that postpone an action without requiring user intervention."""
@@ -73,13 +76,11 @@ async def plan_reconcile(
         return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=blocked.message)
     replaced = observed if isinstance(decision, Recreate) and isinstance(observed, Observation) else None
     drop_statements = (
-        await teardown.plan_drop(observer, subject.spec, replaced, subject.tracked, force=force) if replaced else []
+        await preflight.plan_drop(observer, subject.spec, replaced, subject.tracked, force=force) if replaced else []
     )
     statements = plan_statements(simulated, decision, observed, force=force, drop_statements=drop_statements)
     plan = (
-        await transfer.with_suspension(observer, subject.spec, statements)
-        if isinstance(decision, Update)
-        else statements
+        await grants.with_suspension(observer, subject.spec, statements) if isinstance(decision, Update) else statements
     )
     if isinstance(plan, Blocked):
         return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=plan.message)
@@ -118,7 +119,7 @@ async def plan_deletion(
         if isinstance(decision, Drop) and isinstance(observed, Observation):
             blocked = await _check_droppable(observer, subject, login, force=force)
             if blocked is None:
-                statements = await teardown.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
+                statements = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
                 return PlanEntry(
                     resource, str(subject), PlanAction.DROP, statements=tuple(each.redacted for each in statements)
                 )
@@ -170,17 +171,15 @@ async def _run_preflight(
             return Blocked(Reason.DELETE_BLOCKED, f"{subject} stays: {reason}")
         return await _check_droppable(observer, subject, login, force=force)
     if isinstance(decision, Update):
-        return lock_out.check_update_lockout(
-            subject.kind, subject.target, decision.diffs, login.user, login.fingerprint
-        )
+        return check_update_lockout(subject.kind, subject.target, decision.diffs, login.user, login.fingerprint)
     return None
 
 
 async def _check_droppable(
     observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
 ) -> Blocked | None:
-    blocked = lock_out.check_drop_lockout(subject.kind, subject.target, {login.user})
-    return blocked or await teardown.find_drop_blocker(observer, subject, subject.tracked, force=force)
+    blocked = check_drop_lockout(subject.kind, subject.target, {login.user})
+    return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)
 
 
 async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:

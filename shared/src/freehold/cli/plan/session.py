@@ -4,19 +4,18 @@ import os
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from freehold.catalog.resolve import live_getter
 from freehold.cli import console
 from freehold.cli.manifests import manifest_namespace
-from freehold.cli.plan.access import LoginResolver
-from freehold.cli.plan.entries import PlanEntry
-from freehold.cli.plan.planner import SnowflakePlanner
-from freehold.cli.plan.resources import apply_manifest, overlay_manifests
-from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.registry import KINDS
+from freehold.cli.plan.login import LoginResolver
+from freehold.cli.plan.output import PlanEntry
+from freehold.cli.plan.snowflake import SnowflakePlanner, apply_manifest, overlay_manifests
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Key, Object
-from freehold.login_policy import LoginPolicy
-from freehold.resolve import live_getter
-from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import LoginPolicy
 
 
 async def plan_snowflake(

@@ -1,0 +1,1 @@
+"""Reconcile steps that all domains share: status, finalizers and claims."""

@@ -1,0 +1,186 @@
+"""State transitions of a held claim.
+
+Each transition is one compare-and-set, so concurrent writers cannot cause it to be lost or applied twice.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Literal
+
+from freehold.base.identity import Identity, Name
+from freehold.claims.acquire import Acquired, acquire
+from freehold.claims.model import (
+    Claim,
+    ClaimSpec,
+    CreateAttempt,
+    Holder,
+    Intent,
+    OwnershipProof,
+    ScriptProgress,
+    new_claim,
+)
+from freehold.claims.rules import transfer_claim
+from freehold.claims.store import ClaimStore
+from freehold.snowflake.model.observation import Observation
+
+
+class ClaimHandle:
+    """A claim held during one reconcile.
+
+    Every write raises `freehold.kube.errors.Conflict` if the claim has changed since it was read.
+    """
+
+    def __init__(self, store: ClaimStore, claim: Claim) -> None:
+        self._store = store
+        self._claim = claim
+
+    @property
+    def spec(self) -> ClaimSpec:
+        return self._claim.spec
+
+    async def begin_attempt(self, now: datetime, window: timedelta, value_hash: str | None = None) -> None:
+        """Record a create attempt before the CREATE is sent.
+
+        Args:
+            now: Snowflake's current time.
+            window: Time from `now` during which the statement may still take effect.
+            value_hash: For a binding, the `desired_value_hash` of the value being set.
+        """
+        previous = self.spec.mark
+        attempt, since = (previous.attempt, previous.since) if previous else (0, None)
+        pending_hashes = previous.holds if previous and since else None
+        await self._write(
+            mark=CreateAttempt(
+                attempt=attempt + 1,
+                since=since or now,
+                until=now + window,
+                outcome="sent",
+                holds=_add_hash(pending_hashes, value_hash),
+            )
+        )
+
+    async def record_failed_attempt(self, previous: CreateAttempt | None) -> None:
+        """Record that the latest attempt created nothing. Earlier attempts with an unknown outcome stay unknown.
+
+        Args:
+            previous: The create attempt that was recorded before `begin_attempt`.
+        """
+        attempt = self.spec.mark.attempt if self.spec.mark else 1
+        restored = previous or CreateAttempt(attempt=0, outcome="refused")
+        await self._write(mark=restored.model_copy(update={"attempt": attempt, "outcome": "refused"}))
+
+    async def record_ownership(
+        self,
+        origin: Literal["created", "adopted"],
+        observed: Observation,
+        role: str,
+        now: datetime,
+        *,
+        provider: str | None = None,
+        force_new: str | None = None,
+        value_hash: str | None = None,
+    ) -> None:
+        """Record proof of ownership, which settles all create attempts and clears the intent.
+
+        Args:
+            role: Role that created or adopted the object.
+            now: Snowflake's current time.
+            provider: ProviderConfig that was used, as `<namespace>/<name>`.
+            force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
+            value_hash: For a binding, the hash of its value.
+        """
+        attempt = self.spec.mark.attempt if self.spec.mark else 1
+        previous_force_new = self.spec.evidence.force_new if self.spec.evidence else None
+        # Keep the used force-new value on adoption. Otherwise the same annotation would drop the adopted object.
+        used_force_new = force_new if origin == "created" else previous_force_new
+        proof = OwnershipProof(
+            how=origin,
+            created_on=observed.created_on,
+            role=role,
+            time=now,
+            provider=provider,
+            force_new=used_force_new,
+            holds=_add_hash(None, value_hash),
+        )
+        await self._write(evidence=proof, mark=CreateAttempt(attempt=attempt, outcome="done"), intent=None)
+
+    async def begin_rebind(self, current_hash: str | None, new_hash: str | None) -> None:
+        """Record that both the current and the new value of a binding are ours, before the value is replaced."""
+        proof = self.spec.evidence
+        if proof and new_hash and new_hash not in (proof.holds or ()):
+            await self._write(
+                evidence=proof.model_copy(update={"holds": _add_hash(_add_hash(None, current_hash), new_hash)})
+            )
+
+    async def finish_rebind(self, current_hash: str | None) -> None:
+        """Record that only the current value of a binding is ours, after a rebind has succeeded or failed."""
+        proof = self.spec.evidence
+        if proof and proof.holds and current_hash in proof.holds and len(proof.holds) > 1:
+            await self._write(evidence=proof.model_copy(update={"holds": [current_hash]}))
+
+    @property
+    def uid(self) -> str:
+        return self._claim.uid
+
+    async def record_intent(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
+        """Record the intent to drop the object before the DROP is sent.
+
+        Args:
+            statement: RECREATE if a CREATE of the same name follows, otherwise DROP.
+            created_on: Identifies the object instance to drop.
+        """
+        await self._write(intent=Intent(statement=statement, created_on=created_on))
+
+    async def clear_intent(self) -> None:
+        """Clear the intent once the statement is known to have had no effect."""
+        await self._write(intent=None)
+
+    async def acquire_related(self, namespace_class: str, parts: tuple[str, ...]) -> ClaimHandle | None:
+        """Claim another object in the same account for the same holder, until `release` is called.
+
+        After a crash, the claim can be taken over once the grace period ends, because its holder does not resolve to
+        the object.
+
+        Returns:
+            None if another resource holds the claim or may hold it.
+        """
+        account = self.spec.identity.account
+        holder = self.spec.holder.model_copy(update={"since": None})
+        requested = new_claim(Identity(account.key, namespace_class, Name(parts)), account.name, holder)
+        outcome = await acquire(self._store, requested)
+        return ClaimHandle(self._store, outcome.claim) if isinstance(outcome, Acquired) else None
+
+    async def record_suspended(self, names: tuple[str, ...]) -> None:
+        """Record the quoted names of objects about to be suspended. An empty tuple records that all were resumed."""
+        if names != (self.spec.suspended or ()):
+            await self._write(suspended=names or None)
+
+    async def record_progress(self, progress: ScriptProgress | None) -> None:
+        """Record the progress of a SQL script."""
+        await self._write(progress=progress)
+
+    async def record_run(self, proof: OwnershipProof) -> None:
+        """Record that all statements of a script have run, or that their existing effect was adopted."""
+        await self._write(evidence=proof, progress=None)
+
+    async def reset(self) -> None:
+        """Record that the script was reverted, so that it runs again from the first statement."""
+        await self._write(evidence=None, intent=None, progress=ScriptProgress(purpose="execute"))
+
+    async def transfer(self, new_holder: Holder) -> None:
+        """Transfer the claim, including its proof of ownership, to another resource."""
+        self._claim = await self._store.replace(self._claim, transfer_claim(self._claim, new_holder, self._store.now()))
+
+    async def release(self) -> None:
+        """Delete the claim, provided it has not changed since it was read."""
+        await self._store.delete(self._claim)
+
+    async def _write(
+        self, **changes: OwnershipProof | CreateAttempt | Intent | ScriptProgress | tuple[str, ...] | None
+    ) -> None:
+        self._claim = await self._store.replace(self._claim, self.spec.model_copy(update=changes))
+
+
+def _add_hash(hashes: list[str] | None, new_hash: str | None) -> list[str] | None:
+    return [*(hashes or ()), new_hash] if new_hash and new_hash not in (hashes or ()) else hashes

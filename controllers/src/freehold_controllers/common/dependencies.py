@@ -1,0 +1,102 @@
+"""Dependency tracking between resources.
+
+Each reconcile registers the objects it reads. A change to one of them enqueues the resource, so no polling is needed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+
+from freehold.claims.model import CLAIM
+from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.kube.conditions import get_conditions
+from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold.snowflake.provider.config import ABANDON_DEPENDENTS, CONFIRMED_UNTIL
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.runtime.watches import ReconcileRequest
+
+_DEPENDENT_ANNOTATIONS = (TRANSFER_ANNOTATION, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
+"""Annotations that affect the dependents of the annotated object."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Dependency:
+    """A watched object and its dependents, who all share this one instance."""
+
+    key: Key
+    dependents: set[Key] = field(default_factory=set)
+
+
+class DependencyTracker:
+    """Maps resources to the objects they depend on.
+
+    The state is not persisted, because a replica reconciles all keys of a shard when it acquires the shard.
+    """
+
+    def __init__(self) -> None:
+        self._by_dependent: dict[Key, list[_Dependency]] = {}
+        self._by_dependency: dict[Key, _Dependency] = {}
+        self._status_watchers: set[Key] = set()
+
+    def track(self, key: Key, dependency: Key, *, any_status_change: bool = False) -> None:
+        """Enqueue `key` when `dependency` changes. Call this before reading the dependency, so that no change is
+        missed.
+
+        Args:
+            any_status_change: Also enqueue on every status change. This applies to all dependencies of `key`.
+        """
+        entry = self._by_dependency.get(dependency) or self._by_dependency.setdefault(
+            dependency, _Dependency(dependency)
+        )
+        if key not in entry.dependents:
+            entry.dependents.add(key)
+            self._by_dependent.setdefault(key, []).append(entry)
+        if any_status_change:
+            self._status_watchers.add(key)
+
+    def has_dependents(self, dependency: Key) -> bool:
+        """Return True if any resource depends on the object."""
+        return dependency in self._by_dependency
+
+    def forget(self, key: Key) -> None:
+        """Remove all dependencies of a key that was deleted or is about to be reconciled again."""
+        self._status_watchers.discard(key)
+        for dependency in self._by_dependent.pop(key, ()):
+            dependency.dependents.remove(key)
+            if not dependency.dependents:
+                del self._by_dependency[dependency.key]
+
+    def keys_to_enqueue(self, before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        """Return the keys to enqueue for a watch event."""
+        changed = after or before
+        if changed is None or changed.key not in self._by_dependency:
+            return ()
+        dependents: Collection[Key] = self._by_dependency[changed.key].dependents
+        if before is not None and after is not None and _relevant_state(before) == _relevant_state(after):
+            dependents = self._status_watchers.intersection(dependents) if before.status != after.status else ()
+        creator = _holder_key(after) if before is None and after is not None and after.kind == CLAIM.kind else None
+        return tuple((key, Priority.RETRY) for key in dependents if key != creator)
+
+
+def _holder_key(claim: Object) -> Key:
+    """Return the key of a claim's holder, which need not be enqueued for the creation of its own claim."""
+    holder = claim.spec["holder"]
+    return Key(holder["kind"], holder["namespace"], holder["name"])
+
+
+def _relevant_state(dependency: Object | None) -> object:
+    """Return the parts of an object whose change affects its dependents."""
+    if dependency is None:
+        return None
+    if dependency.kind == CLAIM.kind:
+        return {**dependency.spec["holder"], "since": None}
+    if dependency.kind == NAMESPACES.kind:
+        return dependency.labels
+    if dependency.kind == SECRETS.kind:
+        return dependency.resource_version
+    status = dependency.status
+    ready = [(each.status, each.observed_generation) for each in get_conditions(dependency) if each.type == "Ready"]
+    verified = (status.get("account"), status.get("secretResourceVersion"))
+    requests = [dependency.annotations.get(each) for each in _DEPENDENT_ANNOTATIONS]
+    return dependency.uid, dependency.deleting, dependency.generation, requests, ready, verified

@@ -1,0 +1,45 @@
+"""Finalizers that protect a resource until its object and claims are cleaned up, and a Secret while it is in use."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from freehold.api.resource import ResourceType
+from freehold.kube.client import KubeClient
+from freehold.kube.objects import Object
+
+FINALIZER = "freehold.dev/claim"
+"""Finalizer on Freehold's own resources."""
+
+IN_USE = "freehold.dev/in-use"
+"""Finalizer on Secrets and RoleBindings that Freehold depends on."""
+
+
+async def add(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
+    """Add a finalizer if it is missing, and return the updated object.
+
+    Raises:
+        Conflict: The object has changed since it was read.
+        Invalid: The object is already being deleted.
+    """
+    if finalizer in obj.finalizers:
+        return obj
+    return await _patch_finalizers(kube, path, obj, (*obj.finalizers, finalizer), manager)
+
+
+async def remove(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
+    """Remove a finalizer if it is present, and return the updated object.
+
+    Raises:
+        Conflict: The object has changed since it was read.
+    """
+    if finalizer not in obj.finalizers:
+        return obj
+    return await _patch_finalizers(kube, path, obj, [each for each in obj.finalizers if each != finalizer], manager)
+
+
+async def _patch_finalizers(
+    kube: KubeClient, path: ResourceType, obj: Object, finalizers: Sequence[str], manager: str
+) -> Object:
+    metadata = {"finalizers": list(finalizers), "resourceVersion": obj.resource_version}
+    return await kube.patch(path, obj.name, obj.namespace, {"metadata": metadata}, field_manager=manager)

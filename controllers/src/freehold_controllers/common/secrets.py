@@ -1,0 +1,148 @@
+"""Cache of referenced Secrets. Each Secret has its own watch, so no other Secret is ever read."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from freehold.kube.errors import ApiError, Forbidden
+from freehold.kube.informer import Reflector
+from freehold.kube.objects import SECRETS, Key, Object
+from freehold.snowflake.client.errors import SecretNotFound
+from freehold.snowflake.provider.authentication import secret_name
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.runtime.manager import Manager
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch
+
+SECRETS_ROLE_BINDING = "freehold-secrets"
+"""Name of the ClusterRole, and of the RoleBinding in each namespace, that lets Freehold read Secrets."""
+
+_SYNC_TIMEOUT_SECONDS = 10.0
+"""Time to wait for the first list of a Secret."""
+
+_EVICTION_INTERVAL_SECONDS = 60.0
+"""Time between checks for Secrets that are no longer referenced."""
+
+_FIELD_SELECTOR_ESCAPES = str.maketrans({each: f"\\{each}" for each in "\\,="})
+"""Escapes for field selector values (`EscapeValue` in Kubernetes' apimachinery/pkg/fields)."""
+
+NamespacedName = tuple[str, str]
+"""Namespace and name."""
+
+
+@dataclass(frozen=True, slots=True)
+class CachedSecret:
+    """The current state of a Secret. All fields are None if it does not exist.
+
+    Attributes:
+        version: The Secret's resourceVersion.
+        data: Decoded values by key.
+        partial: The Secret with only its metadata.
+    """
+
+    version: str | None
+    data: Mapping[str, bytes] | None = field(repr=False)
+    partial: Object | None = field(default=None, repr=False)
+
+
+class SecretCache:
+    """Watches each Secret from the first time it is requested."""
+
+    def __init__(self, manager: Manager, tracker: DependencyTracker) -> None:
+        self._manager = manager
+        self._tracker = tracker
+        self._watched: dict[NamespacedName, Reflector] = {}
+        self._unused: set[NamespacedName] = set()
+
+    async def track(self, dependent: Key, namespace: str, name: str) -> None:
+        """Enqueue `dependent` whenever the Secret, or Freehold's permission to read it, changes.
+
+        Raises:
+            ApiError: The API server did not respond.
+        """
+        await self._get_reflector(dependent, namespace, name)
+
+    async def read(self, dependent: Key, namespace: str, name: str) -> CachedSecret:
+        """Return a Secret, and enqueue `dependent` when it changes.
+
+        Raises:
+            SecretNotFound: Freehold is not allowed to read the Secret.
+            ApiError: The API server did not respond.
+        """
+        reflector = await self._get_reflector(dependent, namespace, name)
+        if isinstance(reflector.failure, Forbidden):
+            raise SecretNotFound(
+                f"Freehold may not read Secret {namespace}/{name}: bind the ClusterRole {SECRETS_ROLE_BINDING} to the "
+                f"service accounts of its controllers by a RoleBinding {SECRETS_ROLE_BINDING} in namespace {namespace}"
+            )
+        secret = reflector.store.get((namespace, name))
+        if secret is None:
+            return CachedSecret(None, None)
+        return CachedSecret(secret.resource_version, _decode_data(secret), Object({"metadata": secret.metadata}))
+
+    async def run_eviction(self) -> None:
+        """Periodically stop the watches of unreferenced Secrets and discard their values. Runs until canceled."""
+        while True:
+            await asyncio.sleep(_EVICTION_INTERVAL_SECONDS)
+            self._evict_unused()
+
+    def _evict_unused(self) -> None:
+        # Evict only after two consecutive checks, because a reconcile briefly clears its dependencies.
+        unused = {each for each in self._watched if not self._tracker.has_dependents(Key(SECRETS.kind, *each))}
+        for each in unused & self._unused:
+            self._manager.unwatch(self._watched.pop(each))
+        self._unused = unused
+
+    async def _get_reflector(self, dependent: Key, namespace: str, name: str) -> Reflector:
+        """Return the reflector of a Secret once its first list has succeeded or was forbidden."""
+        self._tracker.track(dependent, Key(SECRETS.kind, namespace, name))
+        self._unused.discard((namespace, name))
+        reflector = self._watched.get((namespace, name)) or self._start_watch(namespace, name)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_SYNC_TIMEOUT_SECONDS):
+                await reflector.attempted.wait()
+        if not reflector.synced.is_set() and not isinstance(reflector.failure, Forbidden):
+            raise reflector.failure or ApiError(0, "", f"Secret {namespace}/{name}: the API server doesn't answer")
+        return reflector
+
+    def _start_watch(self, namespace: str, name: str) -> Reflector:
+        stub = Object({"kind": SECRETS.kind, "metadata": {"namespace": namespace, "name": name}})
+        forbidden = False
+
+        def on_failure(failure: ApiError | None) -> Iterable[ReconcileRequest]:
+            # Every resource depends on its provider's Secret. An outage does not invalidate the cached value, and
+            # enqueuing them all would add load while the API server is struggling.
+            nonlocal forbidden
+            was_forbidden, forbidden = forbidden, isinstance(failure, Forbidden)
+            return (
+                self._tracker.keys_to_enqueue(stub, None)
+                if forbidden != was_forbidden or not reflector.synced.is_set()
+                else ()
+            )
+
+        def on_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+            # Skip the initial list. Its callers are already waiting for it, and a second reconcile would repeat a
+            # request that has just failed.
+            return self._tracker.keys_to_enqueue(before, after) if reflector.synced.is_set() else ()
+
+        watch = Watch(
+            SECRETS,
+            map_change=on_change,
+            map_failure=on_failure,
+            namespace=namespace,
+            field_selector=f"metadata.name={name.translate(_FIELD_SELECTOR_ESCAPES)}",
+        )
+        self._watched[namespace, name] = reflector = self._manager.watch(watch)
+        return reflector
+
+
+def credentials_secret_name(config: Object) -> str:
+    """Return the name of a ProviderConfig's credentials Secret, or an empty string if it needs none."""
+    return secret_name(config.spec)
+
+
+def _decode_data(secret: Object) -> dict[str, bytes]:
+    return {key: base64.b64decode(value) for key, value in (secret.raw.get("data") or {}).items()}

@@ -1,0 +1,234 @@
+"""Create, update and delete the Kubernetes child objects of clusters and databases.
+
+Reads are uncached. Writes to an existing object carry a resourceVersion or UID precondition. Objects without proof of
+ownership are never modified.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from enum import Enum
+from functools import partial
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.kube.client import KubeClient
+from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound, Unavailable
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import ChildOwner
+from freehold.postgres.cnpg import ownership
+from freehold.postgres.cnpg.diff import Struct, build_merge_patch
+from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
+
+
+class ReconcileError(Exception):
+    """A reconcile step could not reach the desired state. The message gives the cause and the remedy.
+
+    Attributes:
+        reason: Machine-readable condition reason.
+        retryable: The cause may clear without a watch event, so the key must be requeued.
+        waiting: The step is waiting for a dependency and has not failed.
+    """
+
+    def __init__(self, reason: str, message: str, *, retryable: bool = False, waiting: bool = False) -> None:
+        super().__init__(message)
+        self.reason = reason
+        self.retryable = retryable
+        self.waiting = waiting
+
+    @classmethod
+    def combine(cls, errors: Sequence[ReconcileError]) -> ReconcileError:
+        """Merge several errors into one with the reason of the first."""
+        retryable, waiting = any(each.retryable for each in errors), all(each.waiting for each in errors)
+        return cls(errors[0].reason, "; ".join(map(str, errors)), retryable=retryable, waiting=waiting)
+
+
+@contextmanager
+def translate_write_errors(description: str, reason: str = "Refused") -> Iterator[None]:
+    """Convert a rejected write into a `ReconcileError`, so that the reconcile can report it and continue.
+
+    Args:
+        description: Subject of the write, used in the message.
+        reason: Condition reason if the write is denied.
+
+    Raises:
+        ReconcileError: The write was denied, or an admission webhook did not respond.
+    """
+    try:
+        yield
+    except (Invalid, Forbidden) as error:
+        raise ReconcileError(reason, f"{description} is refused: {error.message}") from error
+    except Unavailable as error:
+        if not error.status:
+            raise
+        # Usually the CloudNativePG webhook is unreachable because its operator is down.
+        raise ReconcileError(
+            "NotAnswered", f"{description} can't be written now: {error.message}", retryable=True
+        ) from error
+
+
+class OperationResult(Enum):
+    """The action that `ChildClient.ensure` took."""
+
+    UNCHANGED = "it is as it is to be"
+    CREATED = "it was made"
+    UPDATED = "it was changed"
+    ADOPTED = "it was nobody's, and is ours"
+
+
+@dataclass(frozen=True, slots=True)
+class EnsureResult:
+    """The object after `ChildClient.ensure`, and the action taken."""
+
+    live: Object
+    operation: OperationResult
+
+
+@dataclass(frozen=True, slots=True)
+class OwnershipStrategy:
+    """Rules for checking and taking ownership of an existing object.
+
+    Attributes:
+        check: Determines who owns the object.
+        adopt_patch: Builds the merge patch that adopts an unowned object.
+        repair_patch: Builds the merge patch that adds missing owner references, or returns None if none are missing.
+    """
+
+    check: Callable[[Object], OwnershipCheck]
+    adopt_patch: Callable[[Object], dict[str, Any]]
+    repair_patch: Callable[[Object], dict[str, Any] | None]
+
+
+def cluster_ownership(
+    owner: ChildOwner, owned_uid: str | None, *, adopt: bool, restore_pending: bool
+) -> OwnershipStrategy:
+    """Return the strategy for the CloudNativePG Cluster. See `check_cluster_ownership` for the arguments."""
+    return OwnershipStrategy(
+        partial(
+            ownership.check_cluster_ownership,
+            owner=owner,
+            owned_uid=owned_uid,
+            adopt=adopt,
+            restore_pending=restore_pending,
+        ),
+        partial(ownership.add_owner_patch, owner=owner),
+        partial(ownership.repair_owner_patch, owner=owner),
+    )
+
+
+def child_ownership(owner: ChildOwner, *, adopt: bool = False) -> OwnershipStrategy:
+    """Return the strategy for all other child objects. See `check_child_ownership` for the arguments."""
+    return OwnershipStrategy(
+        partial(ownership.check_child_ownership, owner=owner, adopt=adopt),
+        partial(ownership.adopt_child_patch, owner=owner),
+        partial(ownership.repair_owner_patch, owner=owner),
+    )
+
+
+class ChildClient:
+    """Client for child objects. All methods raise `ApiError` if the API server does not respond."""
+
+    def __init__(self, kube: KubeClient, manager: str) -> None:
+        self._kube = kube
+        self._manager = manager
+
+    async def get(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
+        """Return the object from an uncached read, or None if it does not exist.
+
+        Raises:
+            NotServed: The API server does not serve the resource type.
+        """
+        try:
+            return await self._kube.get(resource_type, name, namespace)
+        except NotFound:
+            return None
+
+    async def ensure(
+        self,
+        resource_type: ResourceType,
+        desired: Mapping[str, Any],
+        fields: Struct,
+        strategy: OwnershipStrategy,
+        live: Object | None = None,
+    ) -> EnsureResult:
+        """Create, adopt or patch an object so that it matches `desired`.
+
+        Args:
+            fields: Fields to compare if the object exists.
+            live: The object, if the caller has just read it.
+
+        Raises:
+            ReconcileError: The object has another owner or is being deleted, or the write was denied.
+            Conflict: The object changed concurrently.
+        """
+        name, namespace = desired["metadata"]["name"], desired["metadata"]["namespace"]
+        live = live or await self.get(resource_type, name, namespace)
+        with translate_write_errors(f"{resource_type.kind} {name}"):
+            if live is not None:
+                return await self._update_existing(resource_type, desired, fields, strategy, live)
+            try:
+                return EnsureResult(
+                    await self._kube.create(resource_type, desired, namespace, field_manager=self._manager),
+                    OperationResult.CREATED,
+                )
+            except AlreadyExists as error:
+                # Created concurrently. The next reconcile checks who owns it.
+                raise Conflict(error.status, error.reason, error.message) from error
+
+    async def _update_existing(
+        self,
+        resource_type: ResourceType,
+        desired: Mapping[str, Any],
+        fields: Struct,
+        strategy: OwnershipStrategy,
+        live: Object,
+    ) -> EnsureResult:
+        check, operation = strategy.check(live), OperationResult.UNCHANGED
+        if check.ownership is Ownership.FOREIGN:
+            # Foreign Secrets and ConfigMaps are not watched, so their deletion triggers no event.
+            raise ReconcileError("OwnedByOther", check.message, retryable=True)
+        if live.deleting:
+            raise ReconcileError(
+                "Terminating", f"{resource_type.kind} {live.name} is being deleted; it is made anew when it is gone"
+            )
+        if check.ownership is not Ownership.OWNED:
+            live, operation = await self.patch(resource_type, live, strategy.adopt_patch(live)), OperationResult.ADOPTED
+        elif references := strategy.repair_patch(live):
+            live = await self.patch(resource_type, live, references)
+        if patch := build_merge_patch(fields, desired, live):
+            live = await self.patch(resource_type, live, patch)
+            operation = OperationResult.UPDATED if operation is OperationResult.UNCHANGED else operation
+        return EnsureResult(live, operation)
+
+    async def patch(self, resource_type: ResourceType, live: Object, patch: Mapping[str, Any]) -> Object:
+        """Apply a merge patch, which must include the expected resourceVersion.
+
+        Raises:
+            Conflict: The object changed concurrently.
+        """
+        return await self._kube.patch(resource_type, live.name, live.namespace, patch, field_manager=self._manager)
+
+    async def delete(self, resource_type: ResourceType, live: Object) -> None:
+        """Delete the object by UID, unless it is already deleted or terminating. The caller must check ownership."""
+        if live.deleting:
+            return
+        with suppress(NotFound):
+            await self._kube.delete(resource_type, live.name, live.namespace, uid=live.uid)
+
+    async def delete_if_owned(
+        self, resource_type: ResourceType, name: str, owner: ChildOwner, *, retained: bool = False
+    ) -> bool:
+        """Delete an object in the owner's namespace if it belongs to the owner. Return True if it did.
+
+        Args:
+            retained: Also delete an object that an earlier resource of the same name retained.
+        """
+        live = await self.get(resource_type, name, owner.namespace)
+        if live is None or not (
+            ownership.is_owned_by(live, owner) or (retained and ownership.was_retained_by(live, owner))
+        ):
+            return False
+        await self.delete(resource_type, live)
+        return True

@@ -1,0 +1,1 @@
+"""The PostgresCluster reconciler."""

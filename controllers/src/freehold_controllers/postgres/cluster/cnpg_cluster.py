@@ -1,0 +1,174 @@
+"""Reconcile the CloudNativePG Cluster of a PostgresCluster, and report its health and upgrades."""
+
+from __future__ import annotations
+
+from freehold.kube.objects import Object
+from freehold.postgres.api import parameters, versions
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.api.cluster import ProvisionerWrite
+from freehold.postgres.api.common import ObjectReference
+from freehold.postgres.api.versions import MajorVersionChange
+from freehold.postgres.cnpg import cluster, phases
+from freehold.postgres.cnpg.phases import ClusterHealth, LastWrite
+from freehold_controllers.postgres.children import OperationResult, ReconcileError, translate_write_errors
+from freehold_controllers.postgres.cluster import restore, upgrades
+from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
+from freehold_controllers.postgres.cluster.superuser import SECRETS_READY
+from freehold_controllers.postgres.status import PostgresConditionUpdate
+
+PROVISIONED = "Provisioned"
+"""Condition type: the CloudNativePG Cluster matches the spec, not counting PostgreSQL parameters."""
+PARAMETERS_APPLIED, OBJECT_STORE_READY = "ParametersApplied", "ObjectStoreReady"
+
+_EVENTS = {
+    OperationResult.CREATED: ("ClusterCreationStarted", "CloudNativePG makes the cluster"),
+    OperationResult.ADOPTED: ("ClusterAdopted", "the CloudNativePG Cluster was taken over, with its data"),
+    OperationResult.UPDATED: ("ClusterUpdateStarted", "the CloudNativePG Cluster was changed to be as declared"),
+}
+
+
+async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
+    """Create, adopt or update the CloudNativePG Cluster, except for its parameters and roles.
+
+    Raises:
+        ReconcileError: The Cluster has another owner or cannot be made to match the spec.
+    """
+    if ctx.owned_cluster is None and not ctx.status.conditions[SECRETS_READY].is_true:
+        raise ReconcileError("SecretsNotReady", "the cluster waits for the superuser's password", waiting=True)
+    if ctx.live is None:
+        await _require_source(ctx)
+        await restore.record_restore(ctx)
+    desired = cluster.build_cluster(ctx.desired, ctx.owner, ctx.superuser_secret, ctx.live)
+    if not ctx.status.conditions[OBJECT_STORE_READY].is_true and not (ctx.live and cluster.archives_wal(ctx.live)):
+        # If a plugin is missing, CloudNativePG stops reconciling the Cluster, including failovers. A foreign
+        # ObjectStore would send the data to the wrong place.
+        desired["spec"].pop("plugins", None)
+    result = await ctx.children.ensure(CNPG_CLUSTERS, desired, cluster.CLUSTER_FIELDS, ctx.ownership_strategy, ctx.live)
+    if result.operation is OperationResult.CREATED and ctx.status.before.provisioner_ref:
+        message = "somebody has deleted the CloudNativePG Cluster: it is made anew, without what was written to it"
+        ctx.deps.record_event(ctx.resource, "ClusterLost", message, type_="Warning")
+    ctx.live, ctx.changed = result.live, result.operation is not OperationResult.UNCHANGED
+    await ctx.record_ownership(result.live, adopted=result.operation is OperationResult.ADOPTED)
+    if event := _EVENTS.get(result.operation):
+        ctx.deps.record_event(ctx.resource, *event)
+    if errors := cluster.volume_shrink_errors(desired, result.live):
+        raise ReconcileError("StorageCannotShrink", "; ".join(errors))
+    if (upgrade := _record_upgrade(ctx, result.live)) and upgrade.blocker:
+        raise ReconcileError(upgrade.blocker.value, str(upgrade))
+    ctx.status.set_condition(
+        PROVISIONED,
+        PostgresConditionUpdate(is_true=True, reason="ClusterAsDeclared", message="the Cluster is as declared"),
+    )
+
+
+async def _require_source(ctx: ClusterReconcileContext) -> None:
+    """Check that the bootstrap source is available. CloudNativePG retries only a few times, then fails permanently.
+
+    Raises:
+        ReconcileError: The source is unavailable or has another major version.
+    """
+    source = ctx.spec.bootstrap_from
+    if source and source.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
+        raise ReconcileError(
+            "SourceNotAvailable", "the cluster waits for the object storage that it is made from", waiting=True
+        )
+    if source is None or source.cluster is None:
+        return
+    name = source.cluster.name
+    ctx.watch(CNPG_CLUSTERS.kind, name)
+    origin = await ctx.children.get(CNPG_CLUSTERS, name, ctx.owner.namespace)
+    if origin is None or not phases.is_available(origin):
+        message = (
+            f"spec.bootstrapFrom.cluster.name: no cluster {name} runs in this namespace; it is copied once it does"
+        )
+        raise ReconcileError("SourceNotAvailable", message)
+    if (major := cluster.data_major_version(origin)) != versions.major_version(ctx.desired.version):
+        message = (
+            f"spec.postgresVersion: {ctx.desired.version} can't read the data of {name}, which has PostgreSQL {major}: "
+            "make this resource anew with that version"
+        )
+        raise ReconcileError("SourceVersionDiffers", message)
+
+
+def _record_upgrade(ctx: ClusterReconcileContext, live: Object) -> MajorVersionChange | None:
+    """Record the major upgrade history in the status, and return the pending upgrade, if any."""
+    upgrade = cluster.pending_upgrade(ctx.desired, live)
+    before = ctx.status.before.postgres_major_upgrade_status or ()
+    now = ctx.deps.now.replace(microsecond=0)
+    history = upgrades.update_upgrade_history(before, upgrade, cluster.data_major_version(live), now)
+    ctx.status.update(postgres_major_upgrade_status=list(history) or None)
+    return upgrade
+
+
+async def apply_parameters(ctx: ClusterReconcileContext) -> None:
+    """Apply the PostgreSQL parameters, except those that another field manager has set.
+
+    Raises:
+        ReconcileError: CloudNativePG rejected the parameters, or another field manager set conflicting values.
+    """
+    live = require_owned_cluster(ctx)
+    plan = parameters.plan_parameters(ctx.desired.settings.postgresql_config or {}, live)
+    if plan.apply is not None:
+        body = parameters.build_apply_body(plan.apply, live)
+        with translate_write_errors("spec.postgresqlConfig", "ParametersRefused"):
+            ctx.live = await ctx.deps.kube.apply(
+                CNPG_CLUSTERS, live.name, live.namespace, body, field_manager=parameters.PARAMETERS_MANAGER
+            )
+        ctx.changed = True
+    if plan.conflicts:
+        raise ReconcileError("ParametersContested", "; ".join(map(str, plan.conflicts)))
+    ctx.status.set_condition(
+        PARAMETERS_APPLIED,
+        PostgresConditionUpdate(is_true=True, reason="ParametersApplied", message="parameters are as declared"),
+    )
+
+
+def require_owned_cluster(ctx: ClusterReconcileContext) -> Object:
+    """Return the CloudNativePG Cluster if the claim proves that we own it.
+
+    Raises:
+        ReconcileError: The Cluster does not exist, or its ownership is not proven.
+    """
+    live = ctx.owned_cluster
+    if live is None or ctx.owned_uid != live.uid:
+        raise ReconcileError("ClusterNotReady", "there is no CloudNativePG Cluster of ours yet", waiting=True)
+    return live
+
+
+def observe_cnpg_cluster(ctx: ClusterReconcileContext) -> ClusterHealth | None:
+    """Record the state of the CloudNativePG Cluster in the status and return its health.
+
+    Returns None if we own no Cluster. The status never reveals details of a foreign Cluster.
+    """
+    live = ctx.owned_cluster
+    status, major = live.status if live else {}, live and cluster.data_major_version(live)
+    ctx.status.update(
+        instances=status.get("instances"),
+        ready_instances=status.get("readyInstances"),
+        current_primary=status.get("currentPrimary"),
+        current_pg_version=str(major) if major else None,
+    )
+    if live is None:
+        ctx.status.update(provisioner_ref=None, provisioner_write=None)
+        return None
+    last = _last_write(ctx, live)
+    write = LastWrite(last.generation, last.time, last.answered, last.phase).after_observing(live)
+    health = phases.cluster_health(live, live.spec["instances"], None if last.settled else write, ctx.deps.now)
+    ctx.status.update(
+        provisioner_ref=ObjectReference(
+            api_version=CNPG_CLUSTERS.api_version, kind=CNPG_CLUSTERS.kind, name=live.name, uid=live.uid
+        ),
+        provisioner_write=last.model_copy(
+            update={"answered": write.acknowledged, "settled": last.settled or health.settled}
+        ),
+    )
+    return health
+
+
+def _last_write(ctx: ClusterReconcileContext, live: Object) -> ProvisionerWrite:
+    """Return the last change to the Cluster, including external changes and our own from before a crash."""
+    before, digest = ctx.status.before.provisioner_write, phases.config_digest(live)
+    if before is not None and before.digest == digest and not ctx.changed:
+        return before
+    phase = live.status.get("phase", "")
+    return ProvisionerWrite(generation=live.generation, time=ctx.deps.now, digest=digest, phase=phase)

@@ -1,0 +1,146 @@
+"""State of one PostgresCluster reconcile, and the interface to the provisioner."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from dataclasses import dataclass
+
+from freehold.api.resource import ResourceType
+from freehold.claims.model import Claim
+from freehold.kube.objects import Key, Object
+from freehold.postgres.api.children import ChildOwner
+from freehold.postgres.api.cluster import PostgresClusterSpec, PostgresClusterStatus
+from freehold.postgres.api.common import CLUSTERS, ClusterNames
+from freehold.postgres.api.effective import EffectiveSpec
+from freehold.postgres.cnpg import ownership
+from freehold.postgres.cnpg.phases import ClusterHealth
+from freehold_controllers.postgres import claims
+from freehold_controllers.postgres.children import ChildClient, OwnershipStrategy, cluster_ownership
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.status import PostgresStatusWriter
+from freehold_controllers.runtime.worker import ReconcileOutcome
+
+
+class ClusterReconcileContext:
+    """State of one PostgresCluster reconcile, filled in by successive steps.
+
+    Attributes:
+        owner: The PostgresCluster as the owner of child objects. Includes the claim once it is acquired.
+        claim: The claim on the CloudNativePG Cluster.
+        effective: The spec merged with its class, or None if they are not resolved or are invalid.
+        superuser_secret: Name of the Secret with the superuser password.
+        live: The CloudNativePG Cluster, or None if it does not exist.
+        changed: True if this reconcile changed the Cluster or its parameters.
+    """
+
+    claim: Claim
+    superuser_secret: str
+
+    def __init__(self, deps: PostgresDependencies, children: ChildClient, resource: Object) -> None:
+        self.deps = deps
+        self.children = children
+        self.owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
+        self.names = ClusterNames(resource.namespace, resource.name)
+        self.status = PostgresStatusWriter(deps, CLUSTERS, PostgresClusterStatus, resource)
+        self.effective: EffectiveSpec | None = None
+        self.live: Object | None = None
+        self.changed = False
+
+    @property
+    def resource(self) -> Object:
+        """The PostgresCluster as last read or written."""
+        return self.status.resource
+
+    @property
+    def key(self) -> Key:
+        return self.resource.key
+
+    @property
+    def spec(self) -> PostgresClusterSpec:
+        """The parsed spec.
+
+        Raises:
+            ValidationError: The spec is invalid.
+        """
+        return self.resource.parsed(PostgresClusterSpec)
+
+    @property
+    def owned_uid(self) -> str | None:
+        """UID of the CloudNativePG Cluster recorded in the claim, or None."""
+        return self.claim.spec.evidence.uid if self.claim.spec.evidence else None
+
+    @property
+    def desired(self) -> EffectiveSpec:
+        """`effective`, for steps that run after it is resolved."""
+        if self.effective is None:
+            raise RuntimeError("a step was taken before it was known what the cluster comes to")
+        return self.effective
+
+    @property
+    def owned_cluster(self) -> Object | None:
+        """`live` if its owner references point to this resource, otherwise None."""
+        return self.live if self.live is not None and ownership.is_owned_by(self.live, self.owner) else None
+
+    @property
+    def ownership_strategy(self) -> OwnershipStrategy:
+        """The rules for checking and taking ownership of `live`."""
+        adopt, restore_pending = (
+            self.spec.adoption_policy == "adopt",
+            ownership.is_restore_pending(self.resource, self.live),
+        )
+        return cluster_ownership(self.owner, self.owned_uid, adopt=adopt, restore_pending=restore_pending)
+
+    async def record_ownership(self, live: Object, *, adopted: bool = False) -> None:
+        """Record in the claim that we own a Cluster that has our owner reference.
+
+        Args:
+            adopted: True if this reconcile adopted the Cluster.
+
+        Raises:
+            Conflict: The claim changed concurrently.
+        """
+        # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
+        older = live.created and self.resource.created and live.created < self.resource.created
+        self.claim = await claims.record_ownership(
+            self.deps, self.claim, live, "adopted" if adopted or older else "created"
+        )
+
+    def watch(self, kind: str, name: str, namespace: str | None = None) -> None:
+        """Enqueue the cluster when an object changes. Call this before reading the object.
+
+        The namespace defaults to that of the cluster.
+        """
+        dependency = Key(kind, self.resource.namespace if namespace is None else namespace, name)
+        self.deps.tracker.track(self.key, dependency)
+
+
+ReconcileStep = Callable[[ClusterReconcileContext], Awaitable[None]]
+"""Reconciles one part of a cluster and sets its condition. Raises `ReconcileError` on failure."""
+
+
+@dataclass(frozen=True, slots=True)
+class Provisioner:
+    """Adapter for an operator that runs PostgreSQL.
+
+    The logic for classes, claims, ownership, conditions and deletion is shared by all provisioners and uses only this
+    interface.
+
+    Attributes:
+        name: Display name.
+        resource_type: Type of the operator's cluster object. It has the PostgresCluster's name, and deleting it deletes
+            the data.
+        children: Returns the type and name of every other object that a cluster may need.
+        steps: Reconcile steps in order, keyed by condition type.
+        observe: Records the operator's view in the status and returns the health, or None if we own no cluster object.
+        reconcile_databases: Reconciles the PostgresDatabases of a cluster. Takes the cluster's own result and returns
+            the combined result.
+    """
+
+    name: str
+    resource_type: ResourceType
+    children: Callable[[ClusterNames], Iterable[tuple[ResourceType, str]]]
+    steps: Mapping[str, ReconcileStep]
+    observe: Callable[[ClusterReconcileContext], ClusterHealth | None]
+    reconcile_databases: Callable[
+        [PostgresDependencies, ChildClient, Key, ReconcileOutcome], Awaitable[ReconcileOutcome]
+    ]

@@ -1,0 +1,138 @@
+"""Finalize a PostgresCluster: delete its instances and data, or retain them for later adoption."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from freehold.api.resource import ResourceType
+from freehold.catalog.resolve import account_from_object
+from freehold.kube.errors import NotServed
+from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
+from freehold.postgres.api import cluster
+from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold.postgres.cnpg import ownership
+from freehold.snowflake.planner.state import is_abandoned
+from freehold_controllers.common import finalizers
+from freehold_controllers.postgres import claims
+from freehold_controllers.postgres.children import ReconcileError, translate_write_errors
+from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
+from freehold_controllers.postgres.watches import list_cluster_databases
+
+_MAX_LISTED_DATABASES = 5
+"""Maximum number of blocking PostgresDatabases listed in a message."""
+
+
+async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner) -> bool:
+    """Advance the deletion and return True once the finalizer is removed.
+
+    If this returns False, a watch event triggers the next reconcile.
+
+    Raises:
+        ReconcileError: Deletion is blocked.
+    """
+    ctx.status.update(phase="Deleting")
+    if ctx.resource.spec.get("paused"):
+        raise ReconcileError("ReconcilePaused", "spec.paused is true: set it to false to have the cluster deleted")
+    await _require_unused(ctx)
+    claim = await ctx.deps.store.read(cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name).hash)
+    claimed = False
+    if claim is not None and claim.spec.holder.is_same(claims.holder_of(CLUSTERS, ctx.resource)):
+        claimed, ctx.claim, ctx.owner = True, claim, replace(ctx.owner, claim=claims.claim_reference(claim))
+    delete_data = await _should_delete_data(ctx)
+    served = await _read_cluster(ctx, provisioner, required=delete_data and claimed and ctx.owned_uid is not None)
+    # Use owner references, not the claim: this resource never owned a Cluster that a predecessor retained.
+    if delete_data and ctx.owned_cluster:
+        await ctx.children.delete(provisioner.resource_type, ctx.owned_cluster)
+        return False
+    if claimed and ctx.owned_cluster:
+        # A crash may have prevented recording ownership, which is needed to reclaim the Cluster later.
+        await ctx.record_ownership(ctx.owned_cluster)
+    if not delete_data:
+        with translate_write_errors("what is retained"):
+            await _orphan_children(ctx, provisioner)
+    if claimed and (ctx.owned_uid is None or (served and ctx.owned_uid != (ctx.live and ctx.live.uid))):
+        if ctx.owned_uid is not None:
+            await claims.release_claims_in_cluster(ctx.deps, ctx.owned_uid)
+        await ctx.deps.store.delete(ctx.claim)
+    await finalizers.remove(ctx.deps.kube, CLUSTERS, ctx.resource, ctx.deps.manager)
+    return True
+
+
+async def _require_unused(ctx: ClusterReconcileContext) -> None:
+    """Block deletion while PostgresDatabases use the cluster, because their data would be deleted with it.
+
+    Raises:
+        ReconcileError: The cluster is in use.
+    """
+    resources = await list_cluster_databases(ctx.deps.kube, ctx.key)
+    users = [f"{each.namespace}/{each.name}" for each in resources if await _uses_cluster(each, ctx)]
+    if users:
+        listed = ", ".join(sorted(users)[:_MAX_LISTED_DATABASES])
+        raise ReconcileError(
+            "DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {listed}"
+        )
+
+
+async def _uses_cluster(resource: Object, ctx: ClusterReconcileContext) -> bool:
+    """Return True if a PostgresDatabase is in the cluster's namespace or holds a claim on the cluster.
+
+    The reference and finalizer are not enough, because any user in any namespace can write both.
+    """
+    if resource.namespace == ctx.resource.namespace:
+        return True
+    if finalizers.FINALIZER not in resource.finalizers:
+        return False
+    held_claims = await ctx.deps.store.list_by_holder(claims.holder_of(DATABASES, resource))
+    return any(each.spec.identity.account.name == account_from_object(ctx.resource).name for each in held_claims)
+
+
+async def _should_delete_data(ctx: ClusterReconcileContext) -> bool:
+    """Return True if the data must be deleted. Deleting the CRD, and with it all resources, never deletes data."""
+    requested = ctx.resource.spec.get("clusterDeletionPolicy") == "Delete" and not is_abandoned(
+        ctx.resource.annotations
+    )
+    return requested and not (await ctx.deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, CLUSTERS.crd_name)).deleting
+
+
+async def _read_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner, *, required: bool) -> bool:
+    """Read the provisioner's cluster object into `ctx.live`. Return False if its type is not served.
+
+    An unreadable object is still retained safely, because the claim is its second owner.
+
+    Raises:
+        ReconcileError: The type is not served and `required` is set.
+    """
+    resource_type = provisioner.resource_type
+    ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, resource_type.crd_name, "")
+    try:
+        ctx.live = await ctx.children.get(resource_type, ctx.owner.name, ctx.owner.namespace)
+    except NotServed as error:
+        if not required:
+            return False
+        message = (
+            f"the API server knows no {resource_type.crd_name}, so its data can't be deleted: install {provisioner.name}, or "
+            "set spec.clusterDeletionPolicy to Retain"
+        )
+        raise ReconcileError("ProvisionerNotInstalled", message) from error
+    return True
+
+
+async def _orphan_children(ctx: ClusterReconcileContext, provisioner: Provisioner) -> None:
+    """Remove our ownership from all child objects so that they keep working after the resource is deleted."""
+    names, resources = ctx.names, ctx.status.before.resources
+    published = resources.super_user_secret_ref if resources else None
+    secret = published.name if published else names.superuser_secret
+    for resource_type, name in ((SECRETS, secret), (CONFIG_MAPS, names.config_map), *provisioner.children(names)):
+        child = await _get_if_served(ctx, resource_type, name)
+        if child is not None and (patch := ownership.retain_patch(child, ctx.owner)):
+            await ctx.children.patch(resource_type, child, patch)
+    if ctx.live is not None and (patch := ownership.remove_owner_patch(ctx.live, ctx.owner)):
+        await ctx.children.patch(provisioner.resource_type, ctx.live, patch)
+
+
+async def _get_if_served(ctx: ClusterReconcileContext, resource_type: ResourceType, name: str) -> Object | None:
+    try:
+        return await ctx.children.get(resource_type, name, ctx.owner.namespace)
+    except NotServed:
+        # No object can exist without its CRD.
+        return None

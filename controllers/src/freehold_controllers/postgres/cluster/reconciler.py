@@ -1,0 +1,212 @@
+"""Reconciler for PostgresClusters and their child objects.
+
+Each reconcile uses uncached reads, applies the missing changes and then writes the status. The next reconcile recovers
+from a crash between any two steps. A failed step does not block the other steps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import timedelta
+
+from pydantic import ValidationError
+
+from freehold.catalog.resolve import format_validation_error
+from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY
+from freehold.kube.errors import NotFound, NotServed
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.postgres.api import cluster, effective
+from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.postgres.api.effective import EffectiveSpec
+from freehold.postgres.cnpg.ownership import Ownership
+from freehold.postgres.cnpg.phases import ClusterHealth, Phase, PhaseSeverity
+from freehold_controllers.common import finalizers
+from freehold_controllers.postgres import claims
+from freehold_controllers.postgres.children import ChildClient, ReconcileError
+from freehold_controllers.postgres.cluster import delete
+from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.status import AVAILABLE, CONVERGED, PAUSED, READY, PostgresConditionUpdate
+from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError
+
+
+class ClusterReconciler:
+    """Reconciles PostgresClusters."""
+
+    def __init__(self, deps: PostgresDependencies, provisioner: Provisioner) -> None:
+        self._deps = deps
+        self._provisioner = provisioner
+        self._children = ChildClient(deps.kube, deps.manager)
+
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
+        """Reconcile a cluster and then its databases.
+
+        Raises:
+            RetryableError: A step failed for a possibly transient cause, which the status reports.
+            ApiError: An API request failed.
+        """
+        try:
+            result = await self._reconcile_cluster(key)
+        except RetryableError:
+            await self._provisioner.reconcile_databases(self._deps, self._children, key, Result())
+            raise
+        return await self._provisioner.reconcile_databases(self._deps, self._children, key, result)
+
+    async def _reconcile_cluster(self, key: Key) -> ReconcileOutcome:
+        deps = self._deps
+        deps.tracker.forget(key)
+        try:
+            resource = await deps.kube.get(CLUSTERS, key.name, key.namespace)
+        except NotFound:
+            return Forget()
+        ctx = ClusterReconcileContext(deps, self._children, resource)
+        if resource.deleting:
+            return await self._finalize(ctx)
+        health = await self._run_steps(ctx)
+        await ctx.status.write()
+        if ctx.status.retry:
+            raise RetryableError(f"{key} isn't as declared yet")
+        return Result(interval=health.requeue_after + timedelta(seconds=1) if health and health.requeue_after else None)
+
+    async def _finalize(self, ctx: ClusterReconcileContext) -> ReconcileOutcome:
+        if finalizers.FINALIZER not in ctx.resource.finalizers:
+            return Result()
+        try:
+            if await delete.finalize_cluster(ctx, self._provisioner):
+                return Result()
+            ctx.status.set_condition(
+                READY, PostgresConditionUpdate(is_true=False, reason="Deleting", message="it is deleted", waiting=True)
+            )
+        except ReconcileError as error:
+            ctx.status.set_error(READY, error)
+        await ctx.status.write()
+        if ctx.status.retry:
+            raise RetryableError(f"{ctx.key} can't be let go yet")
+        return Result()
+
+    async def _run_steps(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
+        try:
+            await self._prepare(ctx)
+        except ReconcileError as error:
+            ctx.status.set_error(CONVERGED, error)
+            return self._summarize(ctx)
+        for type_, step in self._provisioner.steps.items():
+            try:
+                await step(ctx)
+            except ReconcileError as error:
+                ctx.status.set_error(type_, error)
+        return self._summarize(ctx)
+
+    async def _prepare(self, ctx: ClusterReconcileContext) -> None:
+        """Resolve the effective spec, add the finalizer, acquire the claim and check ownership.
+
+        Raises:
+            ReconcileError: The resource is invalid, paused or in conflict, or its class or provisioner is missing.
+        """
+        ctx.live = await self._read_cluster(ctx)
+        ctx.effective = await self._resolve_effective(ctx)
+        if ctx.spec.paused:
+            raise ReconcileError(PAUSED, "spec.paused is true: nothing is changed before it is false again")
+        ctx.status.resource = await finalizers.add(self._deps.kube, CLUSTERS, ctx.resource, self._deps.manager)
+        identity = cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name)
+        holder = claims.holder_of(CLUSTERS, ctx.resource)
+        ctx.claim = await claims.acquire_claim(
+            self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()
+        )
+        ctx.owner = replace(ctx.owner, claim=claims.claim_reference(ctx.claim))
+        # Check now, so that no child objects are created for a foreign Cluster.
+        if ctx.live is not None and (check := ctx.ownership_strategy.check(ctx.live)).ownership is Ownership.FOREIGN:
+            raise ReconcileError("OwnedByOther", check.message)
+
+    async def _read_cluster(self, ctx: ClusterReconcileContext) -> Object | None:
+        resource_type = self._provisioner.resource_type
+        ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, resource_type.crd_name, "")
+        try:
+            return await ctx.children.get(resource_type, ctx.owner.name, ctx.owner.namespace)
+        except NotServed as error:
+            message = f"the API server knows no {resource_type.crd_name}: install {self._provisioner.name}"
+            raise ReconcileError("ProvisionerNotInstalled", message) from error
+
+    async def _resolve_effective(self, ctx: ClusterReconcileContext) -> EffectiveSpec:
+        try:
+            spec = ctx.spec
+        except ValidationError as error:
+            raise ReconcileError(
+                "InvalidConfiguration", f"the manifest can't be used: {format_validation_error(error)}"
+            ) from error
+        ctx.watch(CLUSTER_CLASSES.kind, spec.class_, "")
+        try:
+            class_ = await self._deps.kube.get(CLUSTER_CLASSES, spec.class_)
+        except NotFound as error:
+            message = (
+                f"spec.class: there is no PostgresClusterClass {spec.class_}: apply it; this goes on by itself then"
+            )
+            raise ReconcileError("ClusterClassNotFound", message) from error
+        try:
+            merged = effective.merge_with_class(class_.parsed(PostgresClusterClassSpec), spec)
+        except ValidationError as error:
+            raise ReconcileError(
+                "InvalidConfiguration", f"its class can't be used: {format_validation_error(error)}"
+            ) from error
+        if errors := effective.effective_errors(merged, ctx.owner.name):
+            raise ReconcileError("InvalidConfiguration", "; ".join(errors))
+        return merged
+
+    def _summarize(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
+        """Set the phase and the Available, Converged and Ready conditions, and return the cluster's health."""
+        status, health = ctx.status, self._provisioner.observe(ctx)
+        status.set_condition(AVAILABLE, _available_condition(health))
+        unmet = _first_unmet_condition(ctx, self._provisioner.steps)
+        if unmet is None and health is not None and health.settled:
+            message = "the cluster is as declared"
+            status.set_condition(CONVERGED, PostgresConditionUpdate(is_true=True, reason="Converged", message=message))
+            status.update(converged_generation=ctx.resource.generation)
+        elif unmet is None or (unmet.waiting and health is not None and not health.settled):
+            # The cluster's health is more informative than a step that is waiting for it.
+            status.set_condition(CONVERGED, _unsettled_condition(health))
+        else:
+            status.set_condition(CONVERGED, unmet)
+        ready = _ready_condition(status.conditions[CONVERGED], health)
+        status.set_condition(READY, ready)
+        status.update(phase=_compute_phase(ctx, health, converged=status.conditions[CONVERGED].is_true))
+        if not ready.is_true and (status.before.phase in (None, Phase.READY)):
+            status.update(last_transition_time=self._deps.now.replace(microsecond=0))
+        return health
+
+
+def _available_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is not None and health.available:
+        return PostgresConditionUpdate(is_true=True, reason="PrimaryHealthy", message="the primary is healthy")
+    return _unsettled_condition(health)
+
+
+def _unsettled_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is None:
+        message = "it has no servers yet"
+        return PostgresConditionUpdate(is_true=False, reason="ClusterNotReady", message=message, waiting=True)
+    waiting = health.severity is PhaseSeverity.NONE
+    return PostgresConditionUpdate(is_true=False, reason=health.reason, message=health.message, waiting=waiting)
+
+
+def _first_unmet_condition(ctx: ClusterReconcileContext, steps: Iterable[str]) -> PostgresConditionUpdate | None:
+    """Return the first failed step condition, else the first waiting one. Roles are reported by their databases."""
+    conditions = (ctx.status.conditions.get(type_) for type_ in (CONVERGED, *steps))
+    return min((each for each in conditions if each and not each.is_true), key=lambda each: each.waiting, default=None)
+
+
+def _ready_condition(converged: PostgresConditionUpdate, health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is None or not (converged.is_true or converged.reason == PAUSED):
+        return converged
+    if not health.available:
+        return _unsettled_condition(health)
+    return PostgresConditionUpdate(is_true=True, reason=health.reason, message=converged.message)
+
+
+def _compute_phase(ctx: ClusterReconcileContext, health: ClusterHealth | None, *, converged: bool) -> Phase:
+    if ctx.effective is None:
+        return Phase.FAILED
+    if health is None:
+        return Phase.PENDING
+    return Phase.CONFIGURING if health.phase is Phase.READY and not converged else health.phase

@@ -1,0 +1,250 @@
+"""Reconcile steps for the superuser Secret, poolers, backups, ConfigMap and one-time operations."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.kube.errors import AlreadyExists, NotServed
+from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, Object
+from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS
+from freehold.postgres.api.cluster import BackupStatus, ClusterResources, PoolerStatus, ScheduleStatus
+from freehold.postgres.api.common import LocalReference
+from freehold.postgres.cnpg import backups, cluster, connectivity, operations
+from freehold.postgres.cnpg.backups import BACKUP_BACKENDS
+from freehold.postgres.cnpg.diff import Struct
+from freehold_controllers.postgres.children import ReconcileError, child_ownership, translate_write_errors
+from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, require_owned_cluster
+from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
+from freehold_controllers.postgres.status import PostgresConditionUpdate
+
+POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
+"""Conditions."""
+
+
+async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
+    """Reconcile the ObjectStore used for backups and restores. Its CRD comes with the Barman Cloud plugin.
+
+    Raises:
+        ReconcileError: The plugin is missing, or the ObjectStore cannot be written.
+    """
+    desired = backups.build_object_store(ctx.desired, ctx.owner)
+    ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, OBJECT_STORES.crd_name, "")
+    if desired is None:
+        # Deleting it while the instances still archive to it would fill their volumes with WAL.
+        if not (ctx.live and cluster.archives_wal(ctx.live)):
+            with suppress(NotServed):
+                await ctx.children.delete_if_owned(OBJECT_STORES, ctx.names.object_store, ctx.owner, retained=True)
+        message = "nothing is written to object storage, or read from it"
+        ctx.status.set_condition(
+            OBJECT_STORE_READY, PostgresConditionUpdate(is_true=True, reason="ObjectStoreDisabled", message=message)
+        )
+        return
+    try:
+        await ctx.children.ensure(OBJECT_STORES, desired, backups.OBJECT_STORE_FIELDS, child_ownership(ctx.owner))
+    except NotServed as error:
+        message = (
+            f"the API server knows no {OBJECT_STORES.crd_name}: install the Barman Cloud plugin of CloudNativePG, "
+            "or have no backups in object storage"
+        )
+        raise ReconcileError("ObjectStoreNotInstalled", message) from error
+    ctx.status.set_condition(
+        OBJECT_STORE_READY,
+        PostgresConditionUpdate(is_true=True, reason="ObjectStoreConfigured", message="it is as declared"),
+    )
+
+
+async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
+    """Reconcile the Poolers.
+
+    Raises:
+        ReconcileError: A Pooler cannot be written, has failed or is not ready.
+    """
+    live = require_owned_cluster(ctx)
+    desired = connectivity.build_poolers(ctx.desired, ctx.owner)
+    names = (ctx.names.pooler("rw"), ctx.names.pooler("ro"))
+    live_poolers = await _ensure_all(ctx, POOLERS, desired, connectivity.POOLER_FIELDS, names)
+    enabled = ctx.desired.poolers
+    ctx.status.update(
+        connection_pooler_status=PoolerStatus(
+            enabled=bool(enabled), read_write_enabled="rw" in enabled, read_only_enabled="ro" in enabled
+        )
+    )
+    if not enabled:
+        ctx.status.set_condition(
+            POOLER_READY, PostgresConditionUpdate(is_true=True, reason="PoolerDisabled", message="there is none")
+        )
+        return
+    for each in live_poolers:
+        if each.status.get("phase") == "failed":
+            raise ReconcileError("PoolerFailed", f"CloudNativePG says of {each.name}: {each.status.get('phaseReason')}")
+    if waiting := [each.name for each in live_poolers if (each.status.get("instances") or 0) < each.spec["instances"]]:
+        raise ReconcileError("PoolerCreating", f"CloudNativePG makes {', '.join(waiting)}", waiting=True)
+    if not cluster.certificate_covers_poolers(ctx.desired, live):
+        raise ReconcileError("PoolerSANsPending", "the server's certificate doesn't name the poolers yet", waiting=True)
+    ctx.status.set_condition(
+        POOLER_READY, PostgresConditionUpdate(is_true=True, reason="AllInstancesReady", message="all poolers are there")
+    )
+
+
+async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
+    """Reconcile the ScheduledBackups.
+
+    Raises:
+        ReconcileError: A schedule cannot be written, the ObjectStore is not ready, or WAL archiving fails.
+    """
+    require_owned_cluster(ctx)
+    desired = backups.build_schedules(ctx.desired, ctx.owner)
+    backends = {each.schedule_name(ctx.names): each.name for each in BACKUP_BACKENDS}
+    schedules = await _ensure_all(ctx, SCHEDULED_BACKUPS, desired, backups.SCHEDULE_FIELDS, backends)
+    ctx.status.update(
+        backup_status=BackupStatus.model_validate({backends[each.name]: _schedule_status(each) for each in schedules})
+    )
+    if ctx.desired.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
+        raise ReconcileError("ObjectStoreNotReady", "backups wait for their object storage", waiting=True)
+    if ctx.desired.archive and (failure := cluster.archiving_error(require_owned_cluster(ctx))):
+        message = (
+            f"the log isn't archived, and fills the volumes ({failure}): see to the credentials of the object storage, "
+            f"and that no other cluster named {ctx.owner.name} has archived there"
+        )
+        raise ReconcileError("ArchivingFails", message)
+    if schedules:
+        ctx.status.set_condition(
+            BACKUP_READY,
+            PostgresConditionUpdate(is_true=True, reason="BackupConfigured", message="backups are scheduled"),
+        )
+    else:
+        ctx.status.set_condition(
+            BACKUP_READY, PostgresConditionUpdate(is_true=True, reason="BackupDisabled", message="none are taken")
+        )
+
+
+async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
+    """Reconcile the ConfigMap with the cluster's endpoints.
+
+    Raises:
+        ReconcileError: The ConfigMap cannot be written, or the server certificate does not exist yet.
+    """
+    desired = connectivity.build_cluster_config_map(
+        ctx.desired, ctx.owner, ctx.superuser_secret, require_owned_cluster(ctx)
+    )
+    result = await ctx.children.ensure(CONFIG_MAPS, desired, connectivity.CONFIG_MAP_FIELDS, child_ownership(ctx.owner))
+    resources = ctx.status.current.resources or ClusterResources()
+    reference = LocalReference(name=result.live.name)
+    ctx.status.update(resources=resources.model_copy(update={"config_map_ref": reference}))
+    if connectivity.ca_secret_name(require_owned_cluster(ctx)) is None:
+        raise ReconcileError(
+            "CertificatesPending", "CloudNativePG hasn't made the server's certificate yet", waiting=True
+        )
+    message = f"ConfigMap {result.live.name} says where the cluster is reached"
+    ctx.status.set_condition(
+        CONFIG_MAPS_READY, PostgresConditionUpdate(is_true=True, reason="ConfigMapReconciled", message=message)
+    )
+
+
+async def _ensure_all(
+    ctx: ClusterReconcileContext,
+    resource_type: ResourceType,
+    desired: Collection[Mapping[str, Any]],
+    fields: Struct,
+    names: Collection[str],
+) -> list[Object]:
+    """Ensure the desired objects of one type, and delete our objects with any other name in `names`.
+
+    Raises:
+        ReconcileError: At least one object failed. The others were still processed.
+    """
+    ensured, errors = [], []
+    for each in desired:
+        try:
+            ensured.append((await ctx.children.ensure(resource_type, each, fields, child_ownership(ctx.owner))).live)
+        except ReconcileError as error:
+            errors.append(error)
+    for name in sorted(set(names) - {each["metadata"]["name"] for each in desired}):
+        await ctx.children.delete_if_owned(resource_type, name, ctx.owner, retained=True)
+    if errors:
+        raise ReconcileError.combine(errors)
+    return ensured
+
+
+def _schedule_status(live: Object) -> ScheduleStatus:
+    times = {name: live.status.get(name) for name in ("lastScheduleTime", "nextScheduleTime")}
+    return ScheduleStatus.model_validate({"enabled": not live.spec.get("suspend"), **times})
+
+
+REQUESTS_DONE = "RequestsDone"
+"""Condition."""
+
+_OPERATION_EVENTS = {
+    operations.RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG restarts the servers, one by one"),
+    operations.SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG makes {} the primary"),
+    operations.BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG takes a backup"),
+}
+"""Event reason and message for each annotation."""
+
+
+async def handle_operations(ctx: ClusterReconcileContext) -> None:
+    """Start the operations requested by annotations and mark them as handled.
+
+    After a crash, an operation that was not marked is started again.
+
+    Raises:
+        ReconcileError: An operation cannot be started.
+    """
+    errors = []
+    for name, value in operations.pending_operations(ctx.resource.annotations, require_owned_cluster(ctx)).items():
+        try:
+            with translate_write_errors(f"annotation {name}"):
+                await _handle_operation(ctx, name, value)
+        except ReconcileError as error:
+            errors.append(error)
+    if errors:
+        raise ReconcileError.combine(errors)
+    ctx.status.set_condition(
+        REQUESTS_DONE,
+        PostgresConditionUpdate(is_true=True, reason="NothingAsked", message="all that was asked for was begun"),
+    )
+
+
+async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str | None) -> None:
+    if value is not None and name == operations.SWITCHOVER_ANNOTATION:
+        await _start_switchover(ctx, value)
+    elif value is not None and name == operations.BACKUP_ANNOTATION:
+        await _start_backup(ctx, value)
+    ctx.live = await ctx.children.patch(
+        CNPG_CLUSTERS, require_owned_cluster(ctx), operations.mark_handled(name, value, require_owned_cluster(ctx))
+    )
+    if value is not None:
+        reason, template = _OPERATION_EVENTS[name]
+        ctx.deps.record_event(ctx.resource, reason, template.format(value))
+
+
+async def _start_switchover(ctx: ClusterReconcileContext, instance: str) -> None:
+    live, deps = require_owned_cluster(ctx), ctx.deps
+    if patch := operations.switchover_patch(live, instance, deps.now):
+        if blocker := operations.switchover_blocker(live, instance):
+            raise ReconcileError("SwitchoverImpossible", blocker)
+        ctx.live = await deps.kube.patch(
+            CNPG_CLUSTERS, live.name, live.namespace, patch, subresource="status", field_manager=deps.manager
+        )
+
+
+async def _start_backup(ctx: ClusterReconcileContext, value: str) -> None:
+    live = require_owned_cluster(ctx)
+    desired = operations.build_backups(ctx.desired, ctx.owner, live, value)
+    if not desired:
+        raise ReconcileError(
+            "BackupImpossible",
+            f"annotation {operations.BACKUP_ANNOTATION}: backups aren't set up: set spec.backup.enabled",
+        )
+    # A failed Backup is never retried, so wait until it can succeed.
+    if ctx.spec.hibernated or not ctx.status.conditions[OBJECT_STORE_READY].is_true:
+        message = (
+            f"annotation {operations.BACKUP_ANNOTATION}: it waits until the cluster is awake and has its object storage"
+        )
+        raise ReconcileError("BackupPending", message, waiting=True)
+    for each in desired:
+        with suppress(AlreadyExists):
+            await ctx.deps.kube.create(BACKUPS, each, live.namespace, field_manager=ctx.deps.manager)

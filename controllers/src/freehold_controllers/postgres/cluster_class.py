@@ -1,0 +1,71 @@
+"""Validate PostgresClusterClasses, count their clusters and block deletion while they are in use."""
+
+from __future__ import annotations
+
+from pydantic import ValidationError
+
+from freehold.catalog.resolve import format_validation_error
+from freehold.kube.errors import NotFound
+from freehold.kube.objects import Key, Object
+from freehold.postgres.api.cluster_class import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
+from freehold.postgres.api.common import CLUSTER_CLASSES
+from freehold_controllers.common import finalizers
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.status import READY, PostgresConditionUpdate, PostgresStatusWriter
+from freehold_controllers.postgres.watches import list_class_clusters
+from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result
+
+VALID, INVALID, DELETING = "Valid", "Invalid", "Deleting"
+"""Phases."""
+
+_MAX_LISTED_CLUSTERS = 5
+"""Maximum number of blocking clusters listed in a message."""
+
+
+class ClusterClassReconciler:
+    """Reconciles PostgresClusterClasses."""
+
+    def __init__(self, deps: PostgresDependencies) -> None:
+        self._deps = deps
+
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
+        """Reconcile one class.
+
+        Raises:
+            ApiError: An API request failed.
+        """
+        deps = self._deps
+        try:
+            resource = await deps.kube.get(CLUSTER_CLASSES, key.name)
+        except NotFound:
+            return Forget()
+        if not resource.deleting:
+            # Add the finalizer before counting, so that clusters created later are protected too.
+            resource = await finalizers.add(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizers.IN_USE)
+        users = sorted(f"{each.namespace}/{each.name}" for each in await list_class_clusters(deps.kube, resource.name))
+        if resource.deleting and not users:
+            await finalizers.remove(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizers.IN_USE)
+            return Result()
+        status = PostgresStatusWriter(deps, CLUSTER_CLASSES, PostgresClusterClassStatus, resource)
+        ready = _ready_condition(resource)
+        status.set_condition(READY, ready)
+        status.update(clusters=len(users), phase=VALID if ready.is_true else INVALID)
+        if ready.is_true:
+            status.update(converged_generation=resource.generation)
+        if resource.deleting:
+            listed = ", ".join(users[:_MAX_LISTED_CLUSTERS])
+            message = f"{len(users)} PostgresClusters still use it, and go first: {listed}"
+            status.update(phase=DELETING)
+            status.set_condition(READY, PostgresConditionUpdate(is_true=False, reason="InUse", message=message))
+        await status.write()
+        return Result()
+
+
+def _ready_condition(resource: Object) -> PostgresConditionUpdate:
+    try:
+        errors = CLUSTER_CLASS.validate(resource.parsed(PostgresClusterClassSpec))
+    except ValidationError as error:
+        errors = (f"the manifest can't be used: {format_validation_error(error)}",)
+    if errors:
+        return PostgresConditionUpdate(is_true=False, reason="InvalidConfiguration", message="; ".join(errors))
+    return PostgresConditionUpdate(is_true=True, reason="Valid", message="clusters can be of this class")

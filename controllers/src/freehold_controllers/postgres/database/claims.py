@@ -1,0 +1,143 @@
+"""Lifecycle of the claims that a PostgresDatabase holds on its databases and roles."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Literal
+
+from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import account_from_object
+from freehold.claims import rules
+from freehold.claims.model import Claim, CreateAttempt, Holder, Intent, OwnershipProof, Retention
+from freehold.postgres.sql.catalog import OwnershipState, classify_ownership
+from freehold_controllers.postgres import claims
+from freehold_controllers.postgres.database.cluster_context import ClusterContext
+
+CatalogKey = tuple[str, str]
+"""(namespace class, name) of a database or role."""
+
+
+class DatabaseClaims:
+    """The claims of one PostgresDatabase. Writes raise `Conflict` if a claim changed since it was read.
+
+    Attributes:
+        held: The claims on the current cluster.
+    """
+
+    def __init__(self, cluster: ClusterContext, holder: Holder) -> None:
+        self.holder = holder
+        self.held: dict[CatalogKey, Claim] = {}
+        self._cluster = cluster
+        self._deps = cluster.deps
+        self._account = account_from_object(cluster.resource) if cluster.resource else None
+        self._other_cluster_claims: list[Claim] = []
+
+    async def load(self) -> None:
+        """Load the claims. If the PostgresCluster does not exist, match claims by its namespace and name."""
+        cluster_name = f"{self._cluster.key.namespace}/{self._cluster.key.name}"
+        for claim in await self._deps.store.list_by_holder(self.holder):
+            account = claim.spec.identity.account
+            if account.key == self._account.key if self._account else account.name == cluster_name:
+                self.held[_catalog_key(claim)] = claim
+            else:
+                self._other_cluster_claims.append(claim)
+
+    def ownership_proof(self, key: CatalogKey) -> OwnershipProof | None:
+        """Return the proof of ownership, or None if there is none."""
+        return self.held[key].spec.evidence if key in self.held else None
+
+    def may_own_object(self, key: CatalogKey) -> bool:
+        """Return True if the holder owns the object or may have created it."""
+        return key in self.held and self.held[key].spec.may_own_object
+
+    def has_create_attempt(self, key: CatalogKey) -> bool:
+        """Return True if the object was absent and its creation may have been requested since."""
+        return key in self.held and self.held[key].spec.mark is not None
+
+    def ownership_state(self, key: CatalogKey, *, requested: bool = False) -> OwnershipState:
+        """Return the ownership state of an object on the server. See `classify_ownership`."""
+        server, claim = self._cluster.server(), self.held.get(key)
+        return classify_ownership(
+            claim.spec if claim else None, server.observed.get(key), server.uid, requested=requested
+        )
+
+    async def acquire(self, key: CatalogKey) -> None:
+        """Acquire a claim. Admission has already done so, unless it was down or the cluster was created later.
+
+        Raises:
+            ReconcileError: Another resource holds the claim.
+        """
+        if key not in self.held and (account := self._account):
+            identity = Identity(account.key, key[0], Name((key[1],)))
+            self.held[key] = await claims.acquire_claim(
+                self._deps, self._cluster.key, self.holder, identity, account.name
+            )
+
+    async def resolve_ownership(self, key: CatalogKey, *, requested: bool) -> OwnershipState:
+        """Record the outcome of a create attempt and return the ownership state, which is never CREATED."""
+        await self._inherit_proof(key)
+        state = self.ownership_state(key, requested=requested)
+        if state is OwnershipState.CREATED:
+            await self.record_ownership(key, "created")
+            return OwnershipState.OWNED
+        if state is OwnershipState.FOREIGN and key in self.held:
+            await self._update(key, mark=None)
+        return state
+
+    async def record_create_attempt(self, key: CatalogKey) -> None:
+        """Record that the object is absent. Call this before requesting its creation."""
+        if not self.has_create_attempt(key):
+            attempt = CreateAttempt(attempt=1, since=self._deps.now, outcome="sent")
+            await self._update(key, mark=attempt, evidence=None, intent=None)
+
+    async def record_ownership(self, key: CatalogKey, origin: Literal["created", "adopted"]) -> None:
+        """Record ownership of the observed object. PostgreSQL has no creation time, so the current time is used."""
+        server, now = self._cluster.server(), self._deps.now
+        uid = server.observed[key].uid(server.uid)
+        proof = OwnershipProof(how=origin, created_on=now, role=self._deps.manager, time=now, uid=uid)
+        await self._update(key, evidence=proof, mark=None, intent=None)
+
+    async def record_retention(self, key: CatalogKey, retention: Retention) -> None:
+        """Record the deletion policy that applies once the spec no longer lists the object."""
+        await self._update(key, listing=retention)
+
+    async def set_drop_intent(self, key: CatalogKey, *, drop: bool) -> None:
+        """Set or clear the intent to drop an owned object."""
+        proof = self.ownership_proof(key)
+        intent = Intent(statement="DROP", created_on=proof.created_on) if drop and proof else None
+        await self._update(key, intent=intent)
+
+    async def release(self, keys: Collection[CatalogKey]) -> None:
+        """Delete the claims, including their proof of ownership."""
+        for key in sorted(self.held.keys() & keys):
+            await self._deps.store.delete(self.held.pop(key))
+
+    async def transfer(self, target: Holder) -> None:
+        """Transfer all claims, with their proof of ownership, to another resource."""
+        for key, claim in list(self.held.items()):
+            await self._update(key, holder=rules.transfer_claim(claim, target, self._deps.now).holder)
+
+    async def _inherit_proof(self, key: CatalogKey) -> None:
+        """Copy proof of ownership from an earlier cluster. A PostgresCluster that reclaims retained data is a new
+        account.
+        """
+        server = self._cluster.server()
+        for claim in self._other_cluster_claims:
+            same = _catalog_key(claim) == key and key in self.held
+            if (
+                same
+                and classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
+                is OwnershipState.OWNED
+            ):
+                await self._update(key, evidence=claim.spec.evidence)
+                await self._deps.store.delete(claim)
+
+    async def _update(self, key: CatalogKey, **changes: object) -> None:
+        claim = self.held[key]
+        if (spec := claim.spec.model_copy(update=changes)) != claim.spec:
+            self.held[key] = await self._deps.store.replace(claim, spec)
+
+
+def _catalog_key(claim: Claim) -> CatalogKey:
+    identity = claim.spec.identity.identity
+    return identity.namespace_class, identity.parts[0]

@@ -1,0 +1,190 @@
+"""Manage databases and roles through CloudNativePG.
+
+No other module in this package depends on the structure of CloudNativePG objects. `sync_roles` is the only writer of a
+cluster's role list. PostgresDatabases request roles in their status, and their claims decide which requests count.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from freehold.kube.errors import NotServed
+from freehold.kube.objects import Key, Object
+from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner, controller_of
+from freehold.postgres.api.cluster import ManagedRolesStatus
+from freehold.postgres.api.common import DATABASES, ClusterNames, DatabaseNames, ObjectReference
+from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.cnpg import connectivity, database, ownership, phases
+from freehold.postgres.cnpg.database import DatabaseProgress
+from freehold.postgres.cnpg.ownership import metadata_patch
+from freehold.postgres.cnpg.roles import MergedRoles, RoleRequester, RoleState, build_roles_status, merge_roles
+from freehold_controllers.postgres.children import ChildClient, child_ownership, translate_write_errors
+from freehold_controllers.postgres.context import PostgresDependencies
+
+
+@dataclass(slots=True)
+class CnpgCluster:
+    """A CloudNativePG Cluster and its list of managed roles.
+
+    Attributes:
+        live: The Cluster as last read or written.
+    """
+
+    children: ChildClient
+    live: Object
+
+    @classmethod
+    async def read(cls, children: ChildClient, cluster: Key) -> CnpgCluster | None:
+        """Return the Cluster with this name, regardless of owner, or None if it is missing or terminating."""
+        with suppress(NotServed):
+            live = await children.get(CNPG_CLUSTERS, cluster.name, cluster.namespace)
+            if live is not None and not live.deleting:
+                return cls(children, live)
+        return None
+
+    @property
+    def available(self) -> bool:
+        """True if the primary is healthy."""
+        return phases.is_available(self.live)
+
+    @property
+    def primary_host(self) -> str:
+        """DNS name of the primary, bypassing any pooler."""
+        names = ClusterNames(self.live.namespace, self.live.name)
+        return names.host(names.service("rw"))
+
+    @property
+    def ca_secret(self) -> str | None:
+        """Name of the Secret with the key `ca.crt`, or None if it does not exist yet."""
+        return connectivity.ca_secret_name(self.live)
+
+    def listed_secret(self, role: str) -> str | None:
+        """Return the name of a role's password Secret, "" if it has none, or None if the role is not listed."""
+        item = next((each for each in self._roles if each.get("name") == role), None)
+        return None if item is None else str((item.get("passwordSecret") or {}).get("name", ""))
+
+    def is_role_applied(self, role: str, secret: Object) -> bool:
+        """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
+        status = self.live.status.get("managedRolesStatus") or {}
+        version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
+        reconciled = role in ((status.get("byStatus") or {}).get("reconciled") or ())
+        return reconciled and self.listed_secret(role) == secret.name and version == secret.resource_version
+
+    def merge_roles(self, requesters: Iterable[RoleRequester], state: RoleState) -> MergedRoles:
+        """Merge the role requests with the Cluster's current role list."""
+        return merge_roles(requesters, replace(state, listed=self._roles))
+
+    def roles_status(self, merged: MergedRoles) -> ManagedRolesStatus:
+        """Return the status of the merged roles."""
+        return build_roles_status(merged, self.live)
+
+    async def write_roles(self, merged: MergedRoles) -> None:
+        """Write the role list if it differs.
+
+        Raises:
+            ReconcileError: The write was denied.
+            Conflict: The Cluster changed concurrently.
+        """
+        if patch := merged.build_patch(self.live):
+            with translate_write_errors("the list of roles"):
+                self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
+
+    @property
+    def _roles(self) -> Sequence[Mapping[str, Any]]:
+        return (self.live.spec.get("managed") or {}).get("roles") or ()
+
+
+@dataclass(frozen=True, slots=True)
+class TemplateCopy:
+    """A CloudNativePG Database of ours that copies a template database.
+
+    Attributes:
+        request: The CloudNativePG Database as read.
+        requester_uid: UID of the PostgresDatabase.
+        database: Name of the database to create.
+        template: Name of the database to copy.
+    """
+
+    request: Object
+    requester_uid: str
+    database: str
+    template: str
+
+
+@dataclass(slots=True)
+class CnpgDatabases:
+    """All CloudNativePG Databases of a cluster, regardless of owner.
+
+    Attributes:
+        live: The Databases, keyed by `metadata.name`.
+    """
+
+    children: ChildClient
+    cluster: Key
+    live: dict[str, Object] = field(default_factory=dict)
+
+    async def load(self, deps: PostgresDependencies) -> None:
+        """Load the Databases. There are none if the CRD is not installed."""
+        with suppress(NotServed):
+            databases = await deps.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
+            self.live |= {each.name: each for each in databases if each.spec["cluster"]["name"] == self.cluster.name}
+
+    def exists(self, names: DatabaseNames, owner: ChildOwner) -> bool:
+        """Return True if the owner has a CloudNativePG Database for this database."""
+        live = self.live.get(names.cnpg_database)
+        return live is not None and ownership.is_owned_by(live, owner)
+
+    def find_conflict(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
+        """Describe a foreign CloudNativePG Database that manages the same database, or return None."""
+        same = (each for each in self.live.values() if each.spec["name"] == names.database)
+        return next((f"CloudNativePG's {each.key}" for each in same if not ownership.is_owned_by(each, owner)), None)
+
+    def template_copies(self) -> Iterator[TemplateCopy]:
+        """Yield our Databases that use a template other than template0."""
+        for each in self.live.values():
+            controller, template = controller_of(each) or {}, each.spec.get("template", database.DEFAULT_TEMPLATE)
+            requester_uid = (
+                controller["uid"]
+                if controller.get("kind") == DATABASES.kind
+                else each.labels.get(ownership.OWNER_UID_LABEL)
+            )
+            if requester_uid and template != database.DEFAULT_TEMPLATE:
+                yield TemplateCopy(each, requester_uid, each.spec["name"], template)
+
+    def reference(self, names: DatabaseNames) -> ObjectReference:
+        """Return a status reference to an existing Database."""
+        live = self.live[names.cnpg_database]
+        return ObjectReference(api_version=CNPG_DATABASES.api_version, kind=live.kind, name=live.name, uid=live.uid)
+
+    async def ensure(
+        self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool
+    ) -> DatabaseProgress:
+        """Create or update the Database and return its progress. See `build_database` for the arguments.
+
+        Raises:
+            ReconcileError: The Database has another owner, or the write was denied.
+        """
+        live = self.live.get(names.cnpg_database)
+        desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted)
+        result = await self.children.ensure(
+            CNPG_DATABASES, desired, database.DATABASE_FIELDS, child_ownership(owner), live
+        )
+        self.live[names.cnpg_database] = result.live
+        return database.database_progress(result.live)
+
+    async def delete_if_owned(self, names: DatabaseNames, owner: ChildOwner) -> bool:
+        """Delete the owner's Database and return True if it existed. The PostgreSQL database is kept."""
+        if not self.exists(names, owner):
+            return False
+        await self.delete(self.live[names.cnpg_database])
+        return True
+
+    async def delete(self, live: Object) -> None:
+        """Delete a Database of ours. The PostgreSQL database is kept."""
+        if live.spec.get("databaseReclaimPolicy", "retain") != "retain":
+            patch = {**metadata_patch(live), "spec": {"databaseReclaimPolicy": "retain"}}
+            live = await self.children.patch(CNPG_DATABASES, live, patch)
+        await self.children.delete(CNPG_DATABASES, live)

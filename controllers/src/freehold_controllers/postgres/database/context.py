@@ -1,0 +1,208 @@
+"""Reconcile state of a cluster, its PostgresDatabases and their individual databases."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+
+from freehold.api.resource import ResourceType
+from freehold.claims.model import Retention
+from freehold.kube.objects import Key, Object
+from freehold.postgres.api.children import ChildOwner
+from freehold.postgres.api.cluster import RoleOwner
+from freehold.postgres.api.common import DATABASES, DatabaseNames
+from freehold.postgres.api.database import (
+    DATABASE_CLASS,
+    ROLE_CLASS,
+    DatabaseDefinition,
+    DatabaseStatus,
+    PostgresDatabaseStatus,
+    RoleStatus,
+)
+from freehold.postgres.sql.catalog import CatalogObject, OwnershipState
+from freehold.postgres.sql.statements import roles_owned_by, unlisted_retention
+from freehold_controllers.postgres import claims
+from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseClaims
+from freehold_controllers.postgres.database.cluster_context import ClusterContext
+from freehold_controllers.postgres.status import PostgresStatusWriter
+
+
+class DatabaseResource:
+    """Reconcile state of one PostgresDatabase.
+
+    Attributes:
+        role_owner: Identity of this resource in the cluster's `status.managedRolesStatus`.
+        databases: The declared databases and those being removed.
+        blocked: The error that stops work on this resource in this reconcile, if any.
+    """
+
+    def __init__(self, cluster_context: ClusterContext, resource: Object) -> None:
+        self.cluster = cluster_context
+        self.status = PostgresStatusWriter(cluster_context.deps, DATABASES, PostgresDatabaseStatus, resource)
+        self.claims = DatabaseClaims(cluster_context, claims.holder_of(DATABASES, resource))
+        self.role_owner = RoleOwner(namespace=resource.namespace, name=resource.name, uid=resource.uid)
+        self.databases = [DatabaseContext(self, each) for each in self.status.before.databases or ()]
+        self.blocked: ReconcileError | None = None
+
+    @property
+    def resource(self) -> Object:
+        """The PostgresDatabase as last read or written."""
+        return self.status.resource
+
+    @property
+    def finalized(self) -> bool:
+        """True if the resource is being deleted and all its databases are dropped or retained."""
+        return self.resource.deleting and all(each.removed for each in self.databases)
+
+    @property
+    def desired_roles(self) -> set[str]:
+        """The roles of all declared databases."""
+        return {role for each in self.databases if each.entry for role in each.entry.role_fields.values()}
+
+    async def checkpoint(self) -> None:
+        """Store the status of the databases before acting on it.
+
+        Raises:
+            Conflict: The resource changed since it was read.
+        """
+        self.status.update(databases=[each.status for each in self.databases] or None)
+        await self.status.checkpoint()
+
+
+@dataclass(eq=False)
+class DatabaseContext:
+    """Reconcile state of one database of a PostgresDatabase.
+
+    Attributes:
+        status: Its status entry, including changes that are not written yet.
+        entry: Its spec entry, or None if it is being removed.
+        secrets: The password Secrets that CloudNativePG reads, keyed by role.
+        passed: Condition types of the steps that succeeded.
+        errors: The first error for each condition type, in order of occurrence.
+        removed: True once the database and its roles are dropped or retained.
+    """
+
+    parent: DatabaseResource
+    status: DatabaseStatus
+    entry: DatabaseDefinition | None = None
+    secrets: dict[str, Object] = field(default_factory=dict)
+    passed: set[str] = field(default_factory=set)
+    errors: dict[str, ReconcileError] = field(default_factory=dict)
+    removed: bool = False
+
+    @property
+    def cluster(self) -> ClusterContext:
+        return self.parent.cluster
+
+    @property
+    def claims(self) -> DatabaseClaims:
+        return self.parent.claims
+
+    @property
+    def key(self) -> CatalogKey:
+        return DATABASE_CLASS, self.status.name
+
+    @property
+    def catalog_keys(self) -> list[CatalogKey]:
+        """Keys of the database and then its roles, including roles that are being removed."""
+        roles = {*self.roles, *(self.entry.role_fields.values() if self.entry else ())}
+        return [self.key, *((ROLE_CLASS, each) for each in sorted(roles))]
+
+    @property
+    def observed(self) -> CatalogObject | None:
+        """The catalog entry with this name, or None."""
+        return self.cluster.server().observed.get(self.key)
+
+    @property
+    def roles(self) -> dict[str, RoleStatus]:
+        """The roles requested from the cluster, keyed by name."""
+        return {each.name: each for each in self.status.roles or ()}
+
+    @property
+    def names(self) -> DatabaseNames:
+        resource = self.parent.resource
+        return DatabaseNames(resource.namespace, resource.name, self.status.name, self.cluster.key.namespace)
+
+    @property
+    def owner(self) -> ChildOwner:
+        """The PostgresDatabase as the owner of this database's child objects."""
+        resource, claim = self.parent.resource, self.claims.held.get(self.key)
+        return ChildOwner(
+            DATABASES, resource.namespace, resource.name, resource.uid, claims.claim_reference(claim) if claim else None
+        )
+
+    def update_status(self, **fields: object) -> None:
+        """Set fields of the status entry."""
+        self.status = self.status.model_copy(update=fields)
+
+    def request_roles(self, *roles: RoleStatus, without: Iterable[str] = ()) -> None:
+        """Add or replace role requests, and remove the requests named in `without`."""
+        requested = self.roles | {each.name: each for each in roles}
+        self.update_status(roles=[requested[name] for name in sorted(requested.keys() - without)] or None)
+
+    def record_event(self, reason: str, message: str) -> None:
+        """Record an Event."""
+        self.cluster.deps.record_event(self.parent.resource, reason, f"database {self.status.name}: {message}")
+
+    @contextmanager
+    def step(self, type_: str) -> Iterator[None]:
+        """Record the success or `ReconcileError` of a step under its condition type."""
+        try:
+            yield
+        except ReconcileError as error:
+            self.errors.setdefault(type_, error)
+        else:
+            self.passed.add(type_)
+
+    async def get_and_watch(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
+        """Read an object and enqueue the cluster whenever it changes."""
+        self.cluster.deps.tracker.track(self.cluster.key, Key(resource_type.kind, namespace, name))
+        return await self.cluster.children.get(resource_type, name, namespace)
+
+    async def record_retention(self) -> None:
+        """Store the deletion policy in the claim and copy it to the status. The claim is authoritative.
+
+        Raises:
+            Conflict: The claim changed since it was read.
+        """
+        resource, claim = self.parent.resource, self.claims.held.get(self.key)
+        if self.entry:
+            retention = Retention(
+                uid=resource.uid, generation=resource.generation, deletion_policy=self.entry.deletion_policy
+            )
+        else:
+            retention = unlisted_retention(claim.spec.listing if claim else None, resource.uid, resource.generation)
+        self.update_status(deletion_policy=retention.deletion_policy)
+        if claim:
+            await self.claims.record_retention(self.key, retention)
+
+    async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
+        """Return the ownership state of the database and its roles, and record ownership of newly created ones.
+
+        Raises:
+            ReconcileError: The server is unreachable.
+        """
+        _, *roles = self.catalog_keys
+        states = {
+            each: await self.claims.resolve_ownership(each, requested=self._is_role_requested(each[1]))
+            for each in roles
+        }
+        # Our roles lack CREATEDB, so a database that they own was created for them.
+        owned = (
+            self.observed is not None
+            and self.claims.ownership_state((ROLE_CLASS, self.observed.owner)) is OwnershipState.OWNED
+        )
+        return {self.key: await self.claims.resolve_ownership(self.key, requested=owned), **states}
+
+    def _is_role_requested(self, role: str) -> bool:
+        """Return True if the Cluster lists the role on behalf of any database of this resource."""
+        server = self.cluster.server()
+        secret = server.cnpg.listed_secret(role)
+        if secret is None or not roles_owned_by(
+            self.parent.role_owner, [role], server.status.before.managed_roles_status
+        ):
+            return False
+        # A role that is listed as absent may have been created just before the request was canceled.
+        return bool(secret) or self.claims.has_create_attempt((ROLE_CLASS, role))

@@ -1,0 +1,273 @@
+"""Create and maintain a declared database: claims, Secrets, roles, the database and its privileges.
+
+CloudNativePG copies templates as the superuser, which can copy any database. This module therefore enforces
+PostgreSQL's rule for other roles (see "Template Databases" in the PostgreSQL documentation).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from freehold.postgres.api import consent
+from freehold.postgres.api.common import LocalReference
+from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, RoleStatus
+from freehold.postgres.cnpg import roles, secrets
+from freehold.postgres.sql import catalog
+from freehold.postgres.sql.catalog import Catalog, OwnershipState, PrivilegeRow
+from freehold.postgres.sql.privileges import TERMINATE_UNAUTHORIZED_SESSIONS, DatabaseAccess
+from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.postgres.database.claims import CatalogKey
+from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
+from freehold_controllers.postgres.database.conditions import (
+    CLAIMED,
+    CONFIG_MAPS_READY,
+    DATABASES_READY,
+    PRIVILEGES_READY,
+    ROLES_READY,
+    SECRETS_READY,
+)
+from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
+from freehold_controllers.postgres.database.secrets import reconcile_config_map, reconcile_secrets
+
+
+def require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
+    """Check that the template is marked as a template or owned by the resource.
+
+    Raises:
+        ReconcileError: The resource may not copy the template.
+    """
+    if template is not None and not _may_copy(resource.cluster, resource, template):
+        remedy = "have its owner set isTemplate, or list this database anew with another template"
+        raise ReconcileError(
+            "TemplateNotAllowed", f"template: {template} is no template, nor this resource's: {remedy}"
+        )
+
+
+async def cancel_forbidden_copies(cluster: ClusterContext, resources: Sequence[DatabaseResource]) -> None:
+    """Delete the requests for pending copies that are no longer allowed.
+
+    CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted.
+
+    Args:
+        cluster: A cluster whose server is reachable.
+        resources: All PostgresDatabases on the cluster.
+    """
+    by_uid = {each.resource.uid: each for each in resources}
+    for copy in cluster.cnpg_databases.template_copies():
+        pending = (DATABASE_CLASS, copy.database) not in cluster.server().observed
+        if pending and not _may_copy(cluster, by_uid.get(copy.requester_uid), copy.template):
+            await cluster.cnpg_databases.delete(copy.request)
+
+
+def _may_copy(cluster: ClusterContext, resource: DatabaseResource | None, template: str) -> bool:
+    key = (DATABASE_CLASS, template)
+    source = cluster.server().observed.get(key)
+    owned = resource is not None and resource.claims.ownership_state(key) is OwnershipState.OWNED
+    return owned or (source is not None and source.template)
+
+
+_UNOWNED_REASONS = {
+    OwnershipState.FOREIGN: ("ResourceAlreadyExists", "is there already and isn't ours"),
+    OwnershipState.REPLACED: ("Replaced", "was dropped and made anew by somebody else"),
+}
+
+
+async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Run the steps that precede `sync_roles`. Claims and Secrets are reconciled even if the server is unreachable."""
+    reachable = isinstance(database.cluster.state, ReachableServer)
+    with database.step(CLAIMED):
+        for key in _declared_keys(database, entry):
+            await database.claims.acquire(key)
+        await database.record_retention()
+        if reachable:
+            await _ensure_ownership(database, entry)
+    if not database.errors:
+        with database.step(SECRETS_READY):
+            await reconcile_secrets(database, entry)
+    if reachable and not database.errors:
+        for role, secret in database.secrets.items():
+            if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED:
+                await database.claims.record_create_attempt((ROLE_CLASS, role))
+            database.request_roles(RoleStatus(name=role, secret_ref=LocalReference(name=secret.name), exists=True))
+
+
+async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Run the steps that follow `sync_roles`.
+
+    The ConfigMap comes last, so that pods that wait for it start only when the database is usable.
+    """
+    if SECRETS_READY not in database.passed or not isinstance(database.cluster.state, ReachableServer):
+        return
+    with database.step(ROLES_READY):
+        _require_roles_ready(database)
+    if ROLES_READY in database.passed:
+        with database.step(DATABASES_READY):
+            await _ensure_database(database, entry)
+    if database.status.database_ref is not None:
+        with database.step(CONFIG_MAPS_READY):
+            await reconcile_config_map(database, entry)
+
+
+def _declared_keys(database: DatabaseContext, entry: DatabaseDefinition) -> list[CatalogKey]:
+    return [database.key, *((ROLE_CLASS, role) for role in entry.role_fields.values())]
+
+
+async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Ensure that the database and its roles are owned or absent, adopting them if allowed.
+
+    CloudNativePG takes over any object with a matching name.
+    """
+    claims, cnpg_databases, key = database.claims, database.cluster.cnpg_databases, database.key
+    states = await database.resolve_ownership()
+    if states[key] is not OwnershipState.OWNED:
+        database.update_status(database_ref=None)
+        if conflict := cnpg_databases.find_conflict(database.names, database.owner):
+            raise ReconcileError(
+                "OwnedByOther", f"it is managed by {conflict}: choose another name, or have that let go of it"
+            )
+        if states[key] is not OwnershipState.ABSENT or not claims.has_create_attempt(key):
+            # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
+            await cnpg_databases.delete_if_owned(database.names, database.owner)
+    if states[key] is OwnershipState.MISSING:
+        remedy = (
+            "restore it and set adoptionPolicy to adopt, or take it out of the spec and list it anew to have it empty"
+        )
+        raise ReconcileError("Vanished", f"somebody has dropped it: {remedy}")
+    _require_unlisted(database, entry, states)
+    _require_unprivileged(database, entry, states)
+    foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
+    denial = consent.adoption_denial(
+        database.cluster.server().spec, database.cluster.key, database.owner.namespace, foreign
+    )
+    for each in foreign:
+        description, (reason, problem) = f"{each[0].lower()} {each[1]}", _UNOWNED_REASONS[states[each]]
+        if entry.adoption_policy != "adopt":
+            raise ReconcileError(
+                reason, f"{description} {problem}: choose another name, or set adoptionPolicy to adopt"
+            )
+        if denial:
+            raise ReconcileError("AdoptionNotAllowed", denial)
+        await claims.record_ownership(each, "adopted")
+        database.record_event("ResourcesAdopted", f"{description} was taken over")
+    if states[key] is OwnershipState.OWNED:
+        await claims.set_drop_intent(key, drop=False)
+
+
+def _require_unlisted(
+    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
+) -> None:
+    """Reject roles that another user has listed in the CloudNativePG Cluster. They are never adopted."""
+    server = database.cluster.server()
+    roles_status = server.status.before.managed_roles_status
+    for role_type, role in secrets.roles_by_type(entry).items():
+        ours = states[ROLE_CLASS, role] is OwnershipState.OWNED or (
+            roles_status and role in (roles_status.role_owners or ())
+        )
+        secret = secrets.cnpg_secret_name(entry, database.names, role_type)
+        if not ours and server.cnpg.listed_secret(role) not in (None, secret):
+            remedy = "choose another name, or have it taken out there"
+            raise ReconcileError("OwnedByOther", f"somebody lists role {role} in {server.cnpg.live.key}: {remedy}")
+
+
+def _require_unprivileged(
+    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
+) -> None:
+    """Reject the adoption of privileged roles.
+
+    CloudNativePG would lock out an administrator. It also sets the new password before it revokes memberships.
+    """
+    for field, role in entry.role_fields.items():
+        if (
+            states[ROLE_CLASS, role] in _UNOWNED_REASONS
+            and database.cluster.server().observed[ROLE_CLASS, role].privileged
+        ):
+            problem = (
+                "is there already, with powers over the server or as a member of another role, and isn't adopted so"
+            )
+            raise ReconcileError(
+                "PrivilegedRole", f"{field}: {role} {problem}: choose another name, or have these revoked"
+            )
+
+
+def _require_roles_ready(database: DatabaseContext) -> None:
+    server = database.cluster.server()
+    pending = [
+        role
+        for role, secret in database.secrets.items()
+        if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED
+        or not server.cnpg.is_role_applied(role, secret)
+    ]
+    if not pending:
+        return
+    readiness = roles.role_readiness(database.parent.role_owner, pending, server.status.current.managed_roles_status)
+    message = f"CloudNativePG sets the password of {', '.join(pending)}" if readiness.ready else readiness.message
+    reason = roles.WAITING_FOR_CNPG if readiness.ready else readiness.reason
+    raise server.roles_error or ReconcileError(
+        reason, message, retryable=True, waiting=reason == roles.WAITING_FOR_CNPG
+    )
+
+
+async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
+    if denial := consent.extension_denial(database.cluster.server().spec, database.cluster.key, entry.extensions):
+        raise ReconcileError("ExtensionNotAllowed", denial)
+    observed = database.observed
+    if observed is None:
+        require_template_allowed(database.parent, entry.template)
+        await database.claims.record_create_attempt(database.key)
+    closed = observed is not None and not observed.can_connect and entry.allow_connections is False
+    progress = await cnpg_databases.ensure(
+        entry, names, owner, granted=closed or database.status.database_ref is not None
+    )
+    # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
+    # database open to all roles.
+    if observed is not None and (progress.done or progress.failed):
+        drift: list[str] = []
+        with database.step(PRIVILEGES_READY):
+            drift = [] if closed else _find_drift(entry, observed.owner, await _ensure_privileges(database, entry))
+            database.update_status(database_ref=cnpg_databases.reference(names))
+        if drift and progress.done:
+            # CloudNativePG reconciles each generation only once, so recreate the Database object.
+            await cnpg_databases.delete_if_owned(names, owner)
+            raise ReconcileError(
+                "DriftDetected", f"it has lost {', '.join(drift)}, and is asked for anew", waiting=True
+            )
+        progress = await cnpg_databases.ensure(entry, names, owner, granted=database.status.database_ref is not None)
+    if progress.failed:
+        raise ReconcileError("DatabaseReconcileFailed", progress.message)
+    if observed is None or not progress.done:
+        raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it isn't there yet", waiting=True)
+
+
+async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition) -> Catalog:
+    """Correct the privileges and return the resulting catalog."""
+    primary, access = database.cluster.server().primary, DatabaseAccess.from_entry(entry)
+
+    async def read_catalog() -> Catalog:
+        return Catalog(
+            PrivilegeRow(*each)
+            for each in await primary.query(catalog.build_privileges_query(access.schemas), entry.name)
+        )
+
+    observed = await read_catalog()
+    if statements := access.corrective_statements(observed):
+        await primary.execute(statements, entry.name)
+        observed = await read_catalog()
+        if remaining := access.corrective_statements(observed):
+            raise ReconcileError(
+                "PrivilegesGrantFailed", f"this is without effect, or was undone at once: {remaining[0]}"
+            )
+        if database.status.database_ref is not None:
+            database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))
+    if database.status.database_ref is None:
+        # Until now, every role in the cluster could connect.
+        await primary.execute([TERMINATE_UNAUTHORIZED_SESSIONS], entry.name)
+    return observed
+
+
+def _find_drift(entry: DatabaseDefinition, owner: str, observed: Catalog) -> list[str]:
+    return [
+        *([f"its owner {entry.admin_role}"] if owner != entry.admin_role else ()),
+        *(f"schema {each}" for each in DatabaseAccess.from_entry(entry).missing_schemas(observed)),
+        *(f"extension {each}" for each in entry.extensions or () if not observed.has_extension(each)),
+    ]

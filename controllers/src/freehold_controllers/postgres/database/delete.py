@@ -1,0 +1,177 @@
+"""Remove a database, or roles that it no longer declares.
+
+The database is dropped first, because its roles own it. The roles follow, then the Secrets and ConfigMap, then the
+claims. Objects without proof of ownership are kept.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from freehold.postgres.api.database import ROLE_CLASS, DatabaseDefinition, RoleStatus
+from freehold.postgres.sql import privileges, statements
+from freehold.postgres.sql.catalog import OwnershipState
+from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.postgres.database import secrets
+from freehold_controllers.postgres.database.context import DatabaseContext
+
+
+async def prepare_removal(database: DatabaseContext) -> None:
+    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before `sync_roles`.
+
+    Raises:
+        ReconcileError: Removal is blocked or still in progress.
+    """
+    cluster = database.cluster
+    moved = _mark_moved_roles(database, database.roles)
+    should_drop = not (_is_retained(database) or cluster.data_gone) and any(
+        map(database.claims.may_own_object, database.catalog_keys)
+    )
+    if isinstance(cluster.state, ReconcileError):
+        if should_drop:
+            message = f"it can't be dropped now, but can be left by deletionPolicy Retain: {cluster.state}"
+            raise ReconcileError("DeleteBlocked", message, retryable=cluster.state.retryable)
+    else:
+        await database.resolve_ownership()
+    if await cluster.cnpg_databases.delete_if_owned(database.names, database.owner) and should_drop:
+        raise ReconcileError("Deleting", "the provisioner lets go of it, so as not to make it anew", waiting=True)
+    if should_drop and await _drop_database(database):
+        database.request_roles(without=moved)
+        _request_role_drop(database, database.roles)
+    else:
+        database.update_status(roles=None)
+
+
+async def finish_removal(database: DatabaseContext) -> None:
+    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after `sync_roles`.
+
+    Raises:
+        ReconcileError: Roles remain.
+    """
+    await _release_dropped_roles(database, database.roles)
+    retained = _is_retained(database)
+    await secrets.remove_connection_objects(database, retained=retained)
+    if not retained:
+        await database.claims.release([database.key])
+    elif not database.parent.resource.deleting and database.key in database.claims.held:
+        database.record_event("Retained", "it is no longer listed, and stays with its roles and Secrets")
+    database.removed = True
+
+
+async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Request the removal of roles that the database no longer declares. Runs before `sync_roles`.
+
+    Their objects are reassigned to the database owner.
+
+    Raises:
+        ReconcileError: The server rejected a statement.
+    """
+    for role in sorted(database.roles.keys() - entry.role_fields.values()):
+        if _mark_moved_roles(database, [role]):
+            if await _evict_role(database, entry, role):
+                database.request_roles(without=[role])
+        elif database.roles[role].exists and await _evict_role(database, entry, role):
+            _request_role_drop(database, [role])
+
+
+async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Delete the unused read-only Secret once the retired roles are gone. Runs after `sync_roles`.
+
+    Raises:
+        ReconcileError: Roles remain.
+    """
+    await _release_dropped_roles(database, _undeclared_roles(database))
+    if entry.ro_role is None:
+        await secrets.remove_secrets(database, ["ro"])
+
+
+def _is_retained(database: DatabaseContext) -> bool:
+    return statements.should_retain(database.status.deletion_policy, database.claims.ownership_proof(database.key))
+
+
+def _undeclared_roles(database: DatabaseContext) -> list[str]:
+    return sorted(database.roles.keys() - database.parent.desired_roles)
+
+
+def _owns_role(database: DatabaseContext, role: str) -> bool:
+    return database.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
+
+
+def _mark_moved_roles(database: DatabaseContext, roles: Collection[str]) -> set[str]:
+    """Mark and return the former roles that another database of the resource now declares.
+
+    They stay in this database's status while they have privileges here. Only the other database requests them.
+    """
+    moved = database.parent.desired_roles.intersection(roles)
+    database.request_roles(*(RoleStatus(name=each, exists=True) for each in moved))
+    return moved
+
+
+def _request_role_drop(database: DatabaseContext, roles: Collection[str]) -> None:
+    database.request_roles(*(database.roles[each].model_copy(update={"exists": False}) for each in roles))
+
+
+async def _evict_role(database: DatabaseContext, entry: DatabaseDefinition, role: str) -> bool:
+    """Remove a role's objects and privileges from a database. Return False if that is not possible yet."""
+    server = database.cluster.server()
+    if database.observed is None or not _owns_role(database, role):
+        return True
+    # REASSIGN OWNED also transfers databases, including foreign ones.
+    if not _owns_role(database, entry.admin_role) or any(each.owner == role for each in server.observed.values()):
+        return False
+    await server.primary.execute([privileges.revoke_connect_statement(role, entry.name)], entry.name)
+    await server.primary.execute(privileges.role_cleanup_statements(role, entry.admin_role), entry.name)
+    return True
+
+
+async def _drop_database(database: DatabaseContext) -> bool:
+    """Drop the database if we own it. Return True if its roles should be dropped too."""
+    server, claims = database.cluster.server(), database.claims
+    if claims.ownership_state(database.key) is OwnershipState.OWNED:
+        if conflict := database.cluster.cnpg_databases.find_conflict(database.names, database.owner):
+            raise ReconcileError(
+                "DeleteBlocked", f"{conflict} asks for it, too: delete that, or set deletionPolicy to Retain"
+            )
+        await claims.set_drop_intent(database.key, drop=True)
+        # DROP takes a name, not an OID, so observe again immediately before the statement.
+        observed = (await server.primary.observe()).get(database.key)
+        if observed is None or observed != database.observed:
+            raise ReconcileError("Deleting", "it has just changed, and is looked at anew", retryable=True, waiting=True)
+        for statement in statements.drop_database_statements(database.status.name, template=observed.template):
+            await server.primary.execute([statement])
+        database.record_event("Dropped", "it was dropped")
+    elif database.observed and database.observed.owner in database.roles:
+        # A replacement database, perhaps restored from a dump, still needs the roles and Secrets.
+        database.update_status(deletion_policy="Retain")
+        return False
+    return True
+
+
+async def _release_dropped_roles(database: DatabaseContext, roles: Collection[str]) -> None:
+    """Release the claims and requests of roles that the cluster no longer has as ours. Raise if any remain."""
+    if not roles:
+        return
+    server = database.cluster.server()
+    roles_status = server.status.current.managed_roles_status
+    remaining = statements.roles_owned_by(database.parent.role_owner, roles, roles_status) | {
+        each for each in roles if _owns_role(database, each)
+    }
+    await database.claims.release([(ROLE_CLASS, each) for each in roles if each not in remaining])
+    database.request_roles(without=set(roles) - remaining)
+    for role in sorted(remaining):
+        if database.roles[role].exists:
+            raise ReconcileError(
+                "Deleting", f"role {role} goes once it owns no database, and this one has its owner", waiting=True
+            )
+        if roles_status and role in (roles_status.failed or ()) and _owns_role(database, role):
+            # CloudNativePG retries only when the Cluster changes, not when the dependent objects are gone.
+            try:
+                await server.primary.execute([statements.drop_role_statement(role)])
+            except ReconcileError as error:
+                raise ReconcileError(
+                    "RoleCleanupBlocked", f"role {role} can't be dropped: {error}", retryable=error.retryable
+                ) from error
+    if remaining:
+        raise server.roles_error or ReconcileError(
+            "Deleting", f"roles are being dropped: {', '.join(sorted(remaining))}", retryable=True, waiting=True
+        )

@@ -1,0 +1,218 @@
+"""Reconcile all PostgresDatabases of a cluster, as the second half of the cluster's reconcile.
+
+Each resource requests its roles, oldest first. The requests are merged into one write. Each resource then continues as
+far as its own roles allow.
+
+Reads are uncached and every action is first recorded in the status or a claim, so the next reconcile recovers from any
+crash. A failure of one resource or database does not block the others.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+
+from pydantic import ValidationError
+
+from freehold.catalog.resolve import format_validation_error
+from freehold.claims import rules
+from freehold.kube.errors import ApiError, Forbidden, Invalid
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
+from freehold.postgres.api.cluster import PostgresClusterSpec, namespace_denial
+from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold.postgres.api.database import DATABASE, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
+from freehold.snowflake.planner.state import is_abandoned
+from freehold.telemetry import logs
+from freehold_controllers.common import finalizers
+from freehold_controllers.postgres.children import ChildClient, ReconcileError
+from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.database import conditions, create, delete, roles
+from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
+from freehold_controllers.postgres.database.conditions import CLAIMED, CLEANED_UP
+from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
+from freehold_controllers.postgres.status import PAUSED
+from freehold_controllers.postgres.watches import list_cluster_databases
+from freehold_controllers.runtime.worker import ReconcileOutcome, Result
+
+RETRY_INTERVAL = timedelta(seconds=10)
+"""Requeue delay after a retryable error. It has no backoff, because one failing resource would delay the others."""
+
+
+async def reconcile_databases(
+    deps: PostgresDependencies, children: ChildClient, key: Key, result: ReconcileOutcome
+) -> ReconcileOutcome:
+    """Reconcile the PostgresDatabases that reference a cluster, even if it is terminating or missing.
+
+    Args:
+        key: Key of the PostgresCluster.
+        result: Result of reconciling the cluster itself.
+
+    Returns:
+        The combined result.
+
+    Raises:
+        ApiError: An API request failed.
+    """
+    objs = await list_cluster_databases(deps.kube, key)
+    objs = [each for each in objs if not deps.namespaces or each.namespace in deps.namespaces]
+    cluster_obj = await children.get(CLUSTERS, key.name, key.namespace)
+    if not objs and not (cluster_obj and cluster_obj.status.get("managedRolesStatus")):
+        return result
+    cluster = ClusterContext(deps, children, key, cluster_obj)
+    await cluster.load()
+    objs.sort(key=lambda each: (each.created, each.uid))
+    resources = [
+        DatabaseResource(cluster, each) for each in objs if not each.deleting or finalizers.FINALIZER in each.finalizers
+    ]
+    failed: dict[DatabaseResource, ApiError] = {}
+    for resource in resources:
+        with _isolate_errors(resource, failed):
+            await _prepare(resource)
+    if isinstance(cluster.state, ReachableServer) and not cluster.paused:
+        await create.cancel_forbidden_copies(cluster, resources)
+        await roles.sync_roles(cluster.state, resources)
+    for resource in resources:
+        with _isolate_errors(resource, failed):
+            if not resource.blocked:
+                await _finish(resource)
+        with _isolate_errors(resource, failed):
+            if resource not in failed:
+                await _write_status_or_finalize(resource)
+    if failed:
+        raise next(iter(failed.values()))
+    if not any(each.status.retry for each in resources):
+        return result
+    return Result(
+        interval=min(RETRY_INTERVAL, result.interval)
+        if isinstance(result, Result) and result.interval
+        else RETRY_INTERVAL
+    )
+
+
+@contextmanager
+def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, ApiError]) -> Iterator[None]:
+    """Confine errors to one resource. Transient API errors are collected in `failed` and kept out of the status."""
+    try:
+        with logs.with_fields(
+            kind=DATABASES.kind, namespace=resource.resource.namespace, resource=resource.resource.name
+        ):
+            yield
+    except ReconcileError as error:
+        resource.blocked = error
+    except ApiError as error:
+        resource.blocked = ReconcileError("Refused", error.message, retryable=True)
+        if not isinstance(error, Forbidden | Invalid):
+            failed[resource] = error
+
+
+async def _prepare(resource: DatabaseResource) -> None:
+    cluster, deps = resource.cluster, resource.cluster.deps
+    try:
+        spec = resource.resource.parsed(PostgresDatabaseSpec)
+        cluster_spec = cluster.resource.parsed(PostgresClusterSpec) if cluster.resource else None
+    except ValidationError as error:
+        raise ReconcileError(
+            "InvalidConfiguration", f"a manifest can't be used: {format_validation_error(error)}"
+        ) from error
+    await resource.claims.load()
+    await _collect_databases(resource, spec)
+    if spec.paused or cluster.paused:
+        paused_field = "spec.paused" if spec.paused else f"spec.paused of {cluster.key}"
+        raise ReconcileError(
+            PAUSED, f"{paused_field} is true: nothing is changed before it is false again", waiting=True
+        )
+    if resource.resource.deleting:
+        await _mark_for_removal(resource)
+    elif errors := DATABASE.validate(spec):
+        raise ReconcileError("InvalidConfiguration", "; ".join(errors))
+    elif cluster_spec and (denial := namespace_denial(cluster_spec, cluster.key, resource.resource.namespace)):
+        raise ReconcileError("NamespaceNotAllowed", denial)
+    elif cluster.resource is None and isinstance(cluster.state, ReconcileError):
+        raise cluster.state
+    else:
+        resource.status.resource = await finalizers.add(deps.kube, DATABASES, resource.resource, deps.manager)
+        await resource.checkpoint()
+    for database in resource.databases:
+        if database.entry:
+            await create.prepare_database(database, database.entry)
+        with database.step(CLEANED_UP):
+            if database.entry is None:
+                await delete.prepare_removal(database)
+            elif _is_manageable(database):
+                await delete.retire_roles(database, database.entry)
+    await resource.checkpoint()
+
+
+async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> None:
+    """Merge the databases in the spec with those recorded in the status and claims."""
+    entries = {each.name: each for each in spec.databases}
+    known = {each.status.name for each in resource.databases}
+    resource.databases += [
+        DatabaseContext(resource, DatabaseStatus(name=name, ready=False)) for name in entries if name not in known
+    ]
+    for database in resource.databases:
+        database.entry = entries.get(database.status.name)
+        await database.record_retention()
+
+
+async def _mark_for_removal(resource: DatabaseResource) -> None:
+    """Mark all databases of a deleted resource for removal."""
+    annotations = resource.resource.annotations
+    # Deleting the CRD uninstalls Freehold and must not delete data.
+    definition = await resource.cluster.children.get(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name, "")
+    retain = (
+        (definition is not None and definition.deleting)
+        or is_abandoned(annotations)
+        or rules.transfer_target(resource.claims.holder, annotations)
+    )
+    for database in resource.databases:
+        # Recover roles from the claims in case the status lost them.
+        _, *role_keys = database.catalog_keys
+        missing_roles = (
+            each[1] for each in role_keys if resource.claims.may_own_object(each) and each[1] not in database.roles
+        )
+        database.request_roles(*(RoleStatus(name=role, exists=True) for role in missing_roles))
+        database.entry = None
+        if retain:
+            database.update_status(deletion_policy="Retain")
+
+
+def _is_manageable(database: DatabaseContext) -> bool:
+    """Return True if the server is reachable and the database passed the ownership check."""
+    return CLAIMED in database.passed and isinstance(database.cluster.state, ReachableServer)
+
+
+async def _finish(resource: DatabaseResource) -> None:
+    for database in resource.databases:
+        if database.entry:
+            await create.finish_database(database, database.entry)
+        if CLEANED_UP not in database.errors:
+            with database.step(CLEANED_UP):
+                if database.entry is None:
+                    await delete.finish_removal(database)
+                elif _is_manageable(database):
+                    await delete.delete_unused_secret(database, database.entry)
+    claims = resource.claims
+    if not resource.resource.deleting:
+        resource.databases = [each for each in resource.databases if not each.removed]
+        # Free retained objects for other resources. Keep unused claims, which admission may have acquired for the next
+        # generation.
+        needed = {key for each in resource.databases for key in each.catalog_keys}
+        await claims.release([each for each in claims.held.keys() - needed if claims.may_own_object(each)])
+    elif resource.finalized:
+        # Keep claims with proof of ownership, so that a resource with this name can reclaim the retained objects.
+        await claims.release(
+            [each for each in claims.held if resource.cluster.data_gone or not claims.ownership_proof(each)]
+        )
+        if target := rules.transfer_target(claims.holder, resource.resource.annotations):
+            await claims.transfer(target)
+
+
+async def _write_status_or_finalize(resource: DatabaseResource) -> None:
+    deps = resource.cluster.deps
+    if resource.finalized and not resource.blocked:
+        await finalizers.remove(deps.kube, DATABASES, resource.resource, deps.manager)
+    else:
+        conditions.summarize_status(resource)
+        await resource.status.write()

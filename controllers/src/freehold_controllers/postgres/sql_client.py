@@ -1,0 +1,128 @@
+"""Run SQL on a cluster's primary as the superuser, using psycopg over verified TLS."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from typing import Any, Protocol
+
+import psycopg
+
+from freehold.base.sql import Sql
+from freehold.postgres.cnpg.connectivity import POSTGRES_PORT
+from freehold.postgres.cnpg.secrets import SUPERUSER
+from freehold.postgres.sql import sqlstates
+
+_CONNECT_TIMEOUT_SECONDS, _TCP_TIMEOUT_SECONDS = 5, 10
+"""Connect timeout, and time without TCP acknowledgments after which a connection counts as dead."""
+
+_SESSION_SETTINGS = {
+    # A database owner can preset these for all sessions, and could use that to run code as the superuser.
+    "search_path": "pg_catalog,pg_temp",
+    "role": "none",
+    "default_transaction_read_only": "off",
+    # Keep one tenant's open transaction from blocking the others for long.
+    "lock_timeout": "2s",
+    "statement_timeout": "60s",
+}
+
+_MAX_CONNECTION_SECONDS = 90
+"""Maximum lifetime of a connection. `statement_timeout` does not cover a commit that waits for standbys."""
+
+
+@dataclass(frozen=True, slots=True)
+class SuperuserLogin:
+    """Connection parameters for the superuser.
+
+    Attributes:
+        host: DNS name, which must match the server certificate.
+        ca: PEM certificate of the CA that signed the server certificate.
+    """
+
+    host: str
+    password: str = field(repr=False)
+    ca: str = field(repr=False)
+    port: int = POSTGRES_PORT
+
+
+class SqlError(Exception):
+    """A SQL or connection error. The server's message is omitted because it can quote names and values.
+
+    Attributes:
+        sqlstate: The error code, or None if the server did not respond.
+    """
+
+    def __init__(self, sqlstate: str | None) -> None:
+        super().__init__(sqlstate)
+        self.sqlstate = sqlstate
+
+
+class SqlClient(Protocol):
+    """Runs SQL on PostgreSQL servers. Both methods raise `SqlError`."""
+
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+        """Run a query and return its rows."""
+
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
+        """Run statements atomically. A statement that cannot run in a transaction block must be the only one."""
+
+
+class PsycopgClient:
+    """`SqlClient` that uses psycopg. Each call opens a new connection, so it never reaches a former primary."""
+
+    def __init__(self, fence: Callable[[], None]) -> None:
+        """Call `fence` after connecting and just before sending SQL. It raises to abort the call."""
+        self._fence = fence
+
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+        """Run a query and return its rows."""
+        async with _connection(login, database) as connection:
+            self._fence()
+            return await (await connection.execute(query.text.encode())).fetchall()
+
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
+        """Run statements atomically."""
+        async with _connection(login, database) as connection:
+            self._fence()
+            # A single query string runs as one transaction (see "Multiple Statements in a Simple Query").
+            await connection.execute(";\n".join(each.text for each in statements).encode())
+
+
+@asynccontextmanager
+async def _connection(login: SuperuserLogin, database: str) -> AsyncIterator[psycopg.AsyncConnection]:
+    try:
+        async with asyncio.timeout(_MAX_CONNECTION_SECONDS), await _connect(login, database) as connection:
+            yield connection
+    except psycopg.Error as error:
+        raise SqlError(error.sqlstate or sqlstates.infer_sqlstate(str(error))) from None
+    except TimeoutError:
+        raise SqlError(None) from None
+
+
+async def _connect(login: SuperuserLogin, database: str) -> psycopg.AsyncConnection:
+    # libpq reads the CA only from a file, and the container's file system is read-only.
+    with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as ca_file:
+        ca_file.write(login.ca.encode())
+        return await psycopg.AsyncConnection.connect(
+            host=login.host,
+            port=login.port,
+            dbname=database,
+            user=SUPERUSER,
+            password=login.password,
+            sslmode="verify-full",
+            sslrootcert=f"/proc/self/fd/{ca_file.fileno()}",
+            gssencmode="disable",
+            # A standby's catalog may lag and make an existing database appear missing.
+            target_session_attrs="primary",
+            connect_timeout=_CONNECT_TIMEOUT_SECONDS,
+            keepalives_idle=_CONNECT_TIMEOUT_SECONDS,
+            keepalives_interval=1,
+            tcp_user_timeout=_TCP_TIMEOUT_SECONDS * 1000,
+            application_name="freehold",
+            client_encoding="UTF8",
+            options=" ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
+            autocommit=True,
+        )

@@ -1,0 +1,1 @@
+"""Distribution of shards among the replicas of a controller."""

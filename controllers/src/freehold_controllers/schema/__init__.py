@@ -1,1 +1,0 @@
-"""The schema domain: schemas and what lives inside them."""

@@ -1,0 +1,1 @@
+"""Reconcilers of ProviderConfig, SQLStatement and FieldExport."""

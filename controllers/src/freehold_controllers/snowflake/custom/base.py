@@ -1,0 +1,216 @@
+"""Base reconciler for custom kinds. It handles finalizers, claims, status and Events."""
+
+from __future__ import annotations
+
+import logging
+from abc import ABC, abstractmethod
+from collections.abc import Mapping, Sequence
+from datetime import timedelta
+from typing import TypeVar
+
+from pydantic import ValidationError
+
+from freehold.api.common import Status
+from freehold.api.model import Model
+from freehold.api.reasons import RETRYABLE, Reason
+from freehold.base.identity import Identity
+from freehold.catalog.resolve import format_validation_error
+from freehold.claims.declaration import CustomKind
+from freehold.claims.model import Holder
+from freehold.kube.conditions import has_condition
+from freehold.kube.errors import NotFound
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.errors import CircuitOpen, ConfigurationError, SnowflakeError
+from freehold.snowflake.planner.state import Blocked, is_abandoned
+from freehold_controllers.common import finalizers, status
+from freehold_controllers.common.status import DRIFT_DETECTED, READY, SYNCED, ConditionUpdate
+from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
+from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
+from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold_controllers.snowflake.managed.errors import (
+    ReconcileError,
+    blocked_by_error,
+    deletion_blocked,
+    deletion_blocked_by_error,
+)
+from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
+
+M = TypeVar("M", bound=Model)
+
+_log = logging.getLogger(__name__)
+
+
+class ReconcileContext:
+    """State of one reconcile of a custom kind.
+
+    Attributes:
+        resource: The resource as last read or written.
+    """
+
+    has_bindings = False
+
+    def __init__(self, deps: Dependencies, custom_kind: CustomKind, resource: Object) -> None:
+        self.deps = deps
+        self.custom_kind = custom_kind
+        self.resource = resource
+
+    @property
+    def key(self) -> Key:
+        return self.resource.key
+
+    @property
+    def holder(self) -> Holder:
+        """The resource as a claim holder."""
+        resource = self.resource
+        group = self.custom_kind.resource.path.group
+        return Holder(
+            group=group, kind=self.custom_kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid
+        )
+
+    @property
+    def abandoned(self) -> bool:
+        """True if deleting the resource must leave everything it created in place."""
+        return is_abandoned(self.resource.annotations)
+
+    def parse_spec(self, model: type[M]) -> M:
+        """Parse and validate the spec. The kind's own validation is skipped while the resource is being deleted.
+
+        Raises:
+            ReconcileError: The spec is invalid.
+        """
+        try:
+            spec = model.model_validate(self.resource.spec)
+        except ValidationError as error:
+            raise ReconcileError(
+                Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}")
+            ) from error
+        # Repeat the webhook's validation, because the webhook may be disabled.
+        if not self.resource.deleting and (errors := self.custom_kind.validate(spec)):
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+        return spec
+
+    async def acquire_claims(self, identities: Sequence[Identity], account_name: str) -> HeldClaims:
+        """Add the finalizer, then acquire the claims. In this order, a crash cannot leak a claim.
+
+        Raises:
+            ReconcileError: Another resource holds one of the claims.
+        """
+        deps, path = self.deps, self.custom_kind.resource.path
+        if not deps.read_only:
+            self.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)
+        return await acquire_claims(deps, self, identities, account_name)
+
+    async def release(self) -> None:
+        """Release all claims, then remove the finalizer. In this order, a crash leads to a retry."""
+        deps = self.deps
+        for claim in await deps.store.list_by_holder(self.holder):
+            if claim.spec.holder.is_same(self.holder):
+                await deps.store.delete(claim)
+        await finalizers.remove(deps.kube, self.custom_kind.resource.path, self.resource, deps.manager)
+
+    async def report_success(self, message: str, fields: Mapping[str, object], drift: str = "") -> None:
+        """Set Ready and Synced to True.
+
+        Args:
+            fields: Other status fields to set.
+            drift: Description of uncorrected drift. Empty if there is none.
+        """
+        updates: dict[str, ConditionUpdate | None] = {
+            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
+            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
+        }
+        if drift:
+            updates[DRIFT_DETECTED] = ConditionUpdate("True", Reason.DRIFT_DETECTED, drift)
+            if not has_condition(self.resource, drift, type=DRIFT_DETECTED):
+                self.deps.record_event(self.resource, Reason.DRIFT_DETECTED, drift, type_="Warning")
+        await self._write_conditions(updates, fields)
+
+    async def update_status(self, **fields: object) -> None:
+        """Write status fields ahead of the action they describe."""
+        await self._apply_status(fields)
+
+    async def report_blocked(self, blocked: Blocked) -> None:
+        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
+        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
+            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
+            self.deps.record_event(self.resource, blocked.reason, message, type_="Warning")
+        planned = {"plan": list(blocked.plan)} if blocked.plan else {}
+        await self._write_conditions(status.blocked_conditions(blocked, self.resource), planned)
+
+    async def _write_conditions(self, updates: status.ConditionUpdates, fields: Mapping[str, object]) -> None:
+        conditions = status.merge_conditions(self.resource, updates, self.deps.now)
+        await self._apply_status({"observed_generation": self.resource.generation, "conditions": conditions, **fields})
+
+    async def _apply_status(self, fields: Mapping[str, object]) -> None:
+        deps, resource = self.deps, self.custom_kind.resource
+        new = self._current_status().model_copy(update=fields)
+        self.resource = await status.write(deps.kube, resource.path, self.resource, new, deps.manager)
+
+    def _current_status(self) -> Status:
+        model = self.custom_kind.resource.status
+        if model is None or not issubclass(model, Status):
+            raise TypeError(f"{self.custom_kind.name} has no status")
+        try:
+            return model.model_validate(self.resource.status)
+        except ValidationError:
+            return model()
+
+
+class CustomReconciler(ABC):
+    """Base class for the reconciler of one custom kind."""
+
+    custom_kind: CustomKind
+
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
+
+    @abstractmethod
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
+        """Bring the external state in line with the spec.
+
+        Raises:
+            ReconcileError: The reconcile is blocked.
+            SnowflakeError: Snowflake returned an error or did not respond.
+            ConfigurationError: The ProviderConfig cannot be used to log in.
+            ApiError: A request to the API server failed.
+        """
+
+    @abstractmethod
+    async def finalize(self, ctx: ReconcileContext) -> None:
+        """Clean up after a resource that is being deleted, and release it. Raises the same errors as `reconcile`."""
+
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
+        """Reconcile or finalize one resource.
+
+        Raises:
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
+        """
+        deps = self._deps
+        deps.tracker.forget(key)
+        try:
+            resource = await deps.kube.get(self.custom_kind.resource.path, key.name, key.namespace)
+        except NotFound:
+            return Forget()
+        ctx, pause = ReconcileContext(deps, self.custom_kind, resource), None
+        try:
+            if not resource.deleting:
+                return await self.reconcile(ctx)
+            if finalizers.FINALIZER in resource.finalizers:
+                await self.finalize(ctx)
+            return Result()
+        except ReconcileError as failure:
+            blocked = failure.blocked
+        except (SnowflakeError, ConfigurationError) as error:
+            blocked = (deletion_blocked_by_error if resource.deleting else blocked_by_error)(
+                error, self.custom_kind.name
+            )
+            pause = PauseGroup(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
+        if resource.deleting:
+            blocked = deletion_blocked(blocked, read_only=deps.read_only)
+        await ctx.report_blocked(blocked)
+        if pause:
+            return pause
+        if blocked.retryable or blocked.reason in RETRYABLE:
+            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
+        return Result(requeue_after=STALLED_RESYNC_INTERVAL)

@@ -1,0 +1,419 @@
+"""ProviderConfig reconciler, which verifies the login and account and protects the credentials.
+
+Other reconcilers use a ProviderConfig only in the state verified here. The login guard keeps a rejected credential from
+being retried until the credential or the ProviderConfig changes.
+
+Finalizers protect the Secret, and the RoleBinding that allows reading it, while they are in use. Otherwise deleting a
+namespace would remove both before its Snowflake objects could be dropped.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+
+from freehold.api.reasons import RETRYABLE, Reason
+from freehold.api.resource import ResourceType
+from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.errors import Forbidden, NotFound, NotServed
+from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Key, Object
+from freehold.snowflake.client.errors import (
+    CircuitOpen,
+    ConfigurationError,
+    LoginFailed,
+    RoleNotGranted,
+    SnowflakeError,
+)
+from freehold.snowflake.client.session import SessionInfo
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import (
+    PROVIDER_CONFIG,
+    ProviderConfigStatus,
+    VerifiedAccount,
+    confirmation_error,
+)
+from freehold_controllers.common import finalizers, status
+from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret, credentials_secret_name
+from freehold_controllers.common.status import (
+    CIRCUIT_OPEN,
+    CREDENTIALS_HELD,
+    IN_USE,
+    READY,
+    SYNCED,
+    ConditionUpdate,
+    ConditionUpdates,
+    stays_ready,
+)
+from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
+from freehold_controllers.snowflake.managed.connector import config_revision
+from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
+from freehold_controllers.snowflake.managed.errors import blocked_by_error
+from freehold_controllers.snowflake.managed.read_only import read_only_finalizer_result
+from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
+
+
+class ProtectionError(Exception):
+    """A finalizer cannot be added to or removed from a Secret or RoleBinding. The message is shown to users."""
+
+
+class CredentialProtector:
+    """Manages the in-use finalizers on the Secrets and RoleBindings of all ProviderConfigs.
+
+    Operations are serialized. If two ProviderConfigs are deleted together, the second must see that the first is gone,
+    or neither would release a shared Secret. An in-process lock is enough, because all ProviderConfigs of a namespace
+    are in one shard.
+    """
+
+    def __init__(self, kube: KubeClient, manager: str, installation_namespace: str) -> None:
+        """Initialize the protector.
+
+        Args:
+            installation_namespace: The RoleBinding in this namespace is never protected. It is uninstalled with the
+                chart, when no controller is left to remove a finalizer.
+        """
+        self._kube = kube
+        self._manager = manager
+        self._installation_namespace = installation_namespace
+        self._lock = asyncio.Lock()
+
+    async def protect(self, config: Object, secret: CachedSecret) -> tuple[Object, CachedSecret]:
+        """Protect a ProviderConfig's Secret and RoleBinding, and release the Secret it used before.
+
+        Returns:
+            The updated ProviderConfig and Secret.
+
+        Raises:
+            ProtectionError: Permissions or the RoleBinding are missing. This matters only if the namespace is deleted.
+            ApiError: A request to the API server failed.
+        """
+        async with self._lock:
+            current_name = secret.partial.name if secret.partial else None
+            previous_name = provider_config_status(config).held_secret
+            if previous_name not in (None, current_name):
+                config = await self._release_secret(config, previous_name)
+            if secret.partial is None:
+                return config, secret
+            await self._protect_role_binding(config.namespace)
+            # Record the name first, so that a crash cannot leave an untracked finalizer.
+            config = await self._record_protected_secret(config, current_name)
+            return config, await self._protect_secret(secret, secret.partial)
+
+    async def remove_protection(self, config: Object) -> Object:
+        """Release the Secret after protection was turned off, even if other ProviderConfigs use it.
+
+        Returns:
+            The updated ProviderConfig.
+
+        Raises:
+            ProtectionError: Freehold is not allowed to remove the Secret's finalizer.
+            ApiError: A request to the API server failed.
+        """
+        if not (secret_name := provider_config_status(config).held_secret):
+            return config
+        try:
+            await self._remove_finalizer(SECRETS, secret_name, config.namespace)
+        except Forbidden as error:
+            raise ProtectionError(
+                f"protectSecrets is off, so Freehold may not release Secret {secret_name}, which it held before: remove the "
+                f"Secret's finalizer {finalizers.IN_USE} by hand"
+            ) from error
+        await self._release_role_binding(config.namespace)
+        return await self._record_protected_secret(config, None)
+
+    async def finalize(self, config: Object) -> None:
+        """Release the Secret and RoleBinding, then the ProviderConfig. In this order, a crash leads to a retry.
+
+        Raises:
+            ProtectionError: Freehold is not allowed to release the Secret.
+            ApiError: A request to the API server failed.
+        """
+        async with self._lock:
+            if secret_name := provider_config_status(config).held_secret:
+                config = await self._release_secret(config, secret_name)
+            # Release the RoleBinding after the Secret, because it grants the permission to update the Secret.
+            if not any(map(credentials_secret_name, await self._list_other_configs(config))):
+                await self._release_role_binding(config.namespace)
+            await finalizers.remove(self._kube, PROVIDER_CONFIG.path, config, self._manager)
+
+    async def _protect_role_binding(self, namespace: str) -> None:
+        if namespace == self._installation_namespace:
+            return
+        try:
+            binding = await self._kube.get(ROLE_BINDINGS, SECRETS_ROLE_BINDING, namespace)
+            if binding.deleting and finalizers.IN_USE not in binding.finalizers:
+                raise ProtectionError(f"RoleBinding {SECRETS_ROLE_BINDING} is being deleted")
+            await finalizers.add(self._kube, ROLE_BINDINGS, binding, self._manager, finalizers.IN_USE)
+        except NotFound as error:
+            raise ProtectionError(f"there is no RoleBinding {SECRETS_ROLE_BINDING}") from error
+        except Forbidden as error:
+            raise ProtectionError(
+                f"Freehold may not change RoleBinding {SECRETS_ROLE_BINDING}: {error.message}"
+            ) from error
+
+    async def _protect_secret(self, secret: CachedSecret, partial: Object) -> CachedSecret:
+        if partial.deleting and finalizers.IN_USE not in partial.finalizers:
+            raise ProtectionError(f"Secret {partial.name} is being deleted")
+        try:
+            patched = await finalizers.add(self._kube, SECRETS, partial, self._manager, finalizers.IN_USE)
+        except Forbidden as error:
+            raise ProtectionError(f"Freehold may not change Secret {partial.name}: {error.message}") from error
+        # The patch changed only the resourceVersion, so the data is still current.
+        return CachedSecret(patched.resource_version, secret.data, partial)
+
+    async def _release_secret(self, config: Object, name: str) -> Object:
+        if name not in map(credentials_secret_name, await self._list_other_configs(config)):
+            try:
+                await self._remove_finalizer(SECRETS, name, config.namespace)
+            except Forbidden as error:
+                raise ProtectionError(
+                    f"Freehold may not release Secret {name}: bind ClusterRole {SECRETS_ROLE_BINDING} again by a RoleBinding "
+                    f"{SECRETS_ROLE_BINDING}, or remove the Secret's finalizer {finalizers.IN_USE} by hand"
+                ) from error
+        return await self._record_protected_secret(config, None)
+
+    async def _release_role_binding(self, namespace: str) -> None:
+        try:
+            await self._remove_finalizer(ROLE_BINDINGS, SECRETS_ROLE_BINDING, namespace)
+        except Forbidden:
+            # The RoleBinding itself grants this permission, so Forbidden means there is nothing to release.
+            return
+
+    async def _remove_finalizer(self, path: ResourceType, name: str, namespace: str) -> None:
+        try:
+            obj = await self._kube.get(path, name, namespace)
+            await finalizers.remove(self._kube, path, obj, self._manager, finalizers.IN_USE)
+        except NotFound:
+            return
+
+    async def _list_other_configs(self, config: Object) -> Sequence[Object]:
+        """List the other ProviderConfigs in the namespace. The read is live, because a wrong release may be final."""
+        listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
+        return [each for each in listed if each.name != config.name]
+
+    async def _record_protected_secret(self, config: Object, name: str | None) -> Object:
+        new = provider_config_status(config).model_copy(update={"held_secret": name})
+        return await status.write(self._kube, PROVIDER_CONFIG.path, config, new, self._manager)
+
+
+def provider_config_status(config: Object) -> ProviderConfigStatus:
+    """Parse the status of a ProviderConfig. Return an empty status if it is invalid."""
+    try:
+        return ProviderConfigStatus.model_validate(config.status)
+    except ValueError:
+        return ProviderConfigStatus()
+
+
+_log = logging.getLogger(__name__)
+
+_KEEP_IN_USE: ConditionUpdates = {IN_USE: None}
+"""Keeps the InUse condition, which a login does not affect."""
+
+_MAX_TRACKED_DEPENDENTS = 5
+"""Number of dependent resources to watch, and name in the status, while deletion is blocked."""
+
+
+class ProviderConfigReconciler:
+    """Reconciles ProviderConfigs."""
+
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
+        self._protector = CredentialProtector(deps.kube, deps.manager, deps.namespace)
+        self._annotation_errors: dict[Key, str | None] = {}
+
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
+        """Reconcile one ProviderConfig. `_not_before` is ignored, because no shared observations are used.
+
+        Raises:
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
+        """
+        deps = self._deps
+        deps.tracker.forget(key)
+        try:
+            config = await deps.kube.get(PROVIDER_CONFIG.path, key.name, key.namespace)
+        except NotFound:
+            self._annotation_errors.pop(key, None)
+            return Forget()
+        self._warn_invalid_confirmation(config)
+        if config.deleting:
+            return await self._finalize(config)
+        # The finalizer blocks deletion while other resources use the ProviderConfig.
+        if not deps.read_only:
+            config = await finalizers.add(deps.kube, PROVIDER_CONFIG.path, config, deps.manager)
+        return await self._verify(config)
+
+    def _warn_invalid_confirmation(self, config: Object) -> None:
+        """Record one Event for an invalid confirmation annotation. The webhook skips annotation-only changes."""
+        error = confirmation_error(config.annotations)
+        if error and error != self._annotation_errors.get(config.key):
+            self._deps.record_event(config, Reason.VALIDATION_FAILED, error, type_="Warning")
+        self._annotation_errors[config.key] = error
+
+    async def _verify(self, config: Object) -> Result | PauseGroup:
+        deps, before, extra_updates = self._deps, provider_config_status(config), _KEEP_IN_USE
+        version = before.secret_resource_version
+        try:
+            secret, settings = await deps.connector.settings(config.key, config)
+            # Protect the Secret before the first login. Objects created with it need it again to be dropped.
+            config, secret, extra_updates = await self._sync_protection(config, secret)
+            before, version = provider_config_status(config), secret.version
+            info = await deps.snowflake.verify(replace(settings, revision=config_revision(config, secret)))
+        except CircuitOpen as error:
+            # No login was attempted, so keep the existing conditions.
+            await self._write_status(config, {READY: None, SYNCED: None, STALLED: None, **extra_updates}, before)
+            return PauseGroup(timedelta(seconds=error.retry_in))
+        except (ConfigurationError, SnowflakeError) as error:
+            return await self._report_failure(config, before, error, version, extra_updates)
+        update = ConditionUpdate(
+            "True",
+            Reason.AVAILABLE,
+            f"connection verified: user {info.user} in role {info.role} of account {info.name}",
+        )
+        await self._write_status(
+            config, {READY: update, SYNCED: update, **extra_updates}, _verified_status(before, info, version)
+        )
+        return Result()
+
+    async def _sync_protection(
+        self, config: Object, secret: CachedSecret
+    ) -> tuple[Object, CachedSecret, ConditionUpdates]:
+        if self._deps.read_only:
+            return config, secret, _KEEP_IN_USE
+        if not self._deps.protect_secrets:
+            try:
+                return await self._protector.remove_protection(config), secret, _KEEP_IN_USE
+            except ProtectionError as error:
+                return (
+                    config,
+                    secret,
+                    {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("True", Reason.IN_USE, str(error))},
+                )
+        try:
+            return *(await self._protector.protect(config, secret)), _KEEP_IN_USE
+        except ProtectionError as error:
+            message = (
+                f"{error}, so that the Secret may go before what needs it, as when the namespace is deleted: resources "
+                f"would be stuck then. Make a RoleBinding {SECRETS_ROLE_BINDING} in namespace {config.namespace} that binds the "
+                "ClusterRole of this name, of the present chart, to the controllers"
+            )
+            # Read the resource again, because its status may have been written before the failure.
+            live = await self._deps.kube.get(PROVIDER_CONFIG.path, config.name, config.namespace)
+            return live, secret, {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("False", Reason.NOT_HELD, message)}
+
+    async def _report_failure(
+        self,
+        config: Object,
+        before: ProviderConfigStatus,
+        error: ConfigurationError | SnowflakeError,
+        version: str | None,
+        extra_updates: ConditionUpdates,
+    ) -> Result:
+        reason = Reason(error.reason) if isinstance(error, ConfigurationError | LoginFailed) else Reason.PING_FAILED
+        trace = error.trace if isinstance(error, SnowflakeError) else ""
+        _log.debug("%s: %s %s", config.key, error, trace)
+        blocked, update = blocked_by_error(error, config.name), ConditionUpdate("False", reason, str(error))
+        updates = {READY: update, SYNCED: update, **extra_updates}
+        if version == before.secret_resource_version and stays_ready(blocked, config):
+            # A transient service or network failure does not invalidate the earlier verification.
+            updates[READY] = None
+        new = before.model_copy(update={"secret_resource_version": version})
+        # Grants in Snowflake cannot be watched, so retry if the role is not granted.
+        if reason in RETRYABLE or isinstance(error, RoleNotGranted):
+            await self._write_status(config, updates, new, trace)
+            raise RetryableError(str(error), delay_first_retry=blocked.delay_first_retry)
+        await self._write_status(config, {**updates, STALLED: replace(update, status="True")}, new, trace)
+        return Result(requeue_after=STALLED_RESYNC_INTERVAL)
+
+    async def _write_status(
+        self, config: Object, updates: ConditionUpdates, new: ProviderConfigStatus, trace: str = ""
+    ) -> None:
+        deps, reported = self._deps, {each.message for each in get_conditions(config)}
+        if cause := deps.snowflake.breakers.open_reason(f"{config.namespace}/{config.name}"):
+            updates = {**updates, CIRCUIT_OPEN: ConditionUpdate("True", Reason.CIRCUIT_OPEN, cause)}
+        for update in filter(None, updates.values()):
+            # Conditions can share a message. Record it once.
+            if update.message not in reported:
+                reported.add(update.message)
+                message = f"{update.message} ({trace})" if trace else update.message
+                deps.record_event(
+                    config, update.reason, message, type_="Normal" if update.status == "True" else "Warning"
+                )
+        conditions = status.merge_conditions(config, updates, deps.now)
+        new = new.model_copy(update={"observed_generation": config.generation, "conditions": conditions})
+        await status.write(deps.kube, PROVIDER_CONFIG.path, config, new, deps.manager)
+
+    async def _finalize(self, config: Object) -> Result | PauseGroup:
+        """Remove the finalizer once the ProviderConfig is unused. Until then, keep verifying changed credentials."""
+        deps = self._deps
+        dependents = sorted([each async for each in self._dependents(config)])
+        if not dependents:
+            return await self._release(config)
+        for dependent in dependents[:_MAX_TRACKED_DEPENDENTS]:
+            deps.tracker.track(config.key, dependent)
+        names = ", ".join(map(str, dependents[:_MAX_TRACKED_DEPENDENTS]))
+        config = await self._report_in_use(config, f"{len(dependents)} resources still use it, and go first: {names}")
+        try:
+            await deps.connector.settings(config.key, config)
+        except ConfigurationError:
+            # The Secret may already be gone, as in a namespace deletion. Cached logins keep working.
+            return Result(requeue_after=STALLED_RESYNC_INTERVAL)
+        return await self._verify(config)
+
+    async def _release(self, config: Object) -> Result:
+        if self._deps.read_only:
+            await self._report_in_use(config, read_only_finalizer_result().message)
+            return Result(requeue_after=STALLED_RESYNC_INTERVAL)
+        try:
+            await self._protector.finalize(config)
+        except ProtectionError as error:
+            await self._report_in_use(config, str(error))
+            raise RetryableError(str(error)) from error
+        return Result()
+
+    async def _report_in_use(self, config: Object, message: str) -> Object:
+        update = ConditionUpdate("True", Reason.IN_USE, message)
+        updates = {READY: None, SYNCED: None, IN_USE: update, CREDENTIALS_HELD: None, CIRCUIT_OPEN: None}
+        conditions = status.merge_conditions(config, updates, self._deps.now)
+        new = provider_config_status(config).model_copy(update={"conditions": conditions})
+        return await status.write(self._deps.kube, PROVIDER_CONFIG.path, config, new, self._deps.manager)
+
+    async def _dependents(self, config: Object) -> AsyncIterator[Key]:
+        for name in (*KINDS, *(resource.name for resource in CUSTOM_KINDS.values() if resource.uses_provider)):
+            for resource in await self._list_resources(name):
+                if provider_ref(resource) == (config.namespace, config.name):
+                    yield resource.key
+
+    async def _list_resources(self, kind: str) -> Iterable[Object]:
+        """Return all resources of a kind.
+
+        For a disabled kind, return only those with finalizers. They need the ProviderConfig once the kind is enabled
+        again.
+        """
+        if kind in self._deps.disabled:
+            with suppress(NotServed):
+                listed = await self._deps.kube.list_all(DECLARED_KINDS[kind].resource.path)
+                return [each for each in listed if each.finalizers]
+            return ()
+        reflector = self._deps.reflectors[kind]
+        if not reflector.complete:
+            raise RetryableError(f"it isn't known yet which {reflector.path.plural} use it")
+        return reflector.store.values()
+
+
+def _verified_status(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> ProviderConfigStatus:
+    account = VerifiedAccount(key=info.key, name=info.name, region=info.region, locator=info.locator)
+    update = {
+        # Set only once, because claims depend on the account key. A login to another account fails earlier.
+        "account": before.account or account,
+        "user": info.user,
+        "role": info.role,
+        "version": info.version,
+        "secret_resource_version": version,
+    }
+    return before.model_copy(update=update)

@@ -1,0 +1,499 @@
+"""SQLStatement reconciler, which runs user-supplied SQL once and reverts it on deletion.
+
+The claim is the only record of which statements have run, and is written before each statement is sent. If a crash or a
+broken connection loses the response, the statement is not sent again until that is known to be safe.
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Literal
+
+from freehold.api.reasons import Reason
+from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
+from freehold.snowflake.client.settings import ConnectionSettings, SessionContext
+from freehold.snowflake.kinds.custom.sql_statement import (
+    OUTCOME_ANNOTATION,
+    SQL_STATEMENT,
+    Expectation,
+    ObserveResult,
+    ScriptContext,
+    SQLStatementSpec,
+    context_objects,
+    execute_hash,
+    identity,
+    statement_timeout,
+)
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.planner.allowlists import AccessRequest
+from freehold.snowflake.planner.state import Blocked
+from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
+from freehold.snowflake.provider.config import ABANDON_DEPENDENTS, PROVIDER_CONFIG
+from freehold.snowflake.sql import script
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.script import ScriptStatement
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.runtime.worker import Result
+from freehold_controllers.snowflake.custom.base import CustomReconciler, ReconcileContext
+from freehold_controllers.snowflake.custom.sql_statement_decide import (
+    AdoptEffect,
+    ObservedEffect,
+    RecordOutcome,
+    RevertAndRerun,
+    RunScript,
+    ScriptDone,
+    ScriptPurpose,
+    StatementInput,
+    completed_hashes,
+    decide,
+    resolve_outcome,
+    script_for,
+    statement_hashes,
+)
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold_controllers.snowflake.managed.drop import crd_terminating
+from freehold_controllers.snowflake.managed.errors import ReconcileError, blocked_by_error
+from freehold_controllers.snowflake.managed.prepare import check_permission
+
+MAX_OBSERVE_ROWS = 10_000
+"""Maximum number of rows read from `spec.observe`."""
+
+_log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptRunner:
+    """Runs the scripts of one SQLStatement.
+
+    Attributes:
+        settings: Connection settings with the resource's role and session context.
+    """
+
+    deps: Dependencies
+    settings: ConnectionSettings
+    tag: QueryTag
+
+    async def observe(self, spec: SQLStatementSpec) -> ObservedEffect | None:
+        """Run `spec.observe` and return its result, or None if the field is not set.
+
+        Raises:
+            ReconcileError: The query failed, or reached the row limit without a match.
+        """
+        if spec.observe is None:
+            return None
+        (query,) = script.split_statements(spec.observe)
+        try:
+            rows = await self.deps.snowflake.query(self.settings, query.sql, self.tag)
+        except LoginFailed:
+            raise
+        except SnowflakeError as error:
+            if error.number in NOT_VISIBLE_NUMBERS:
+                return ObservedEffect(0, False)
+            raise ReconcileError(_statement_failed(error, f"spec.observe ({query.verb})")) from error
+        matched = any(_row_matches(row, spec.observe_expect or []) for row in rows)
+        if not matched and len(rows) >= MAX_OBSERVE_ROWS:
+            message = (
+                f"spec.observe has {MAX_OBSERVE_ROWS} rows or more, of which no more are looked at: have it find fewer"
+            )
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, message))
+        return ObservedEffect(len(rows), matched)
+
+    async def run(
+        self, handle: ClaimHandle, spec: SQLStatementSpec, purpose: ScriptPurpose, effect: ObservedEffect | None
+    ) -> None:
+        """Run the remaining statements of a script, recording progress in the claim before each one.
+
+        On return, the claim lists all statements as completed. The caller must record the result and clear the
+        progress.
+
+        Args:
+            effect: Result of `spec.observe` immediately before the run.
+
+        Raises:
+            ReconcileError: A statement failed or its response was lost.
+        """
+        statements, previous = script.split_statements(script_for(spec, purpose)), handle.spec.progress
+        completed = completed_hashes(previous, purpose, tuple(statement.hash for statement in statements))
+        verifiable = effect is not None and effect.matched is (purpose == "revert")
+        for number, statement in enumerate(statements[len(completed) :], len(completed) + 1):
+            progress = ScriptProgress(
+                purpose=purpose, done=completed, sent=statement.hash, since=self.deps.now, telling=verifiable
+            )
+            # Without this record, a statement that ran just before a crash would be sent again.
+            await handle.record_progress(progress)
+            self.deps.in_flight.begin(handle.uid, number)
+            description = f"statement {number} of {len(statements)} of spec.{purpose} ({statement.verb})"
+            # If the first statement fails, restore the progress of the earlier script, which is still accurate.
+            progress_on_failure = ScriptProgress(purpose=purpose, done=completed) if completed else previous
+            await self._send(handle, statement, progress_on_failure, description, statement_timeout(spec))
+            completed, verifiable = (*completed, statement.hash), False
+        await handle.record_progress(ScriptProgress(purpose=purpose, done=completed))
+
+    async def _send(
+        self,
+        handle: ClaimHandle,
+        statement: ScriptStatement,
+        progress_on_failure: ScriptProgress | None,
+        description: str,
+        timeout: timedelta | None,
+    ) -> None:
+        try:
+            await self.deps.snowflake.execute(
+                self.settings, statement.sql, self.tag, timeout=timeout, precondition=self.deps.require_active
+            )
+        except SnowflakeError as error:
+            if not error.outcome_known:
+                message = f"{description} was sent, and its answer was lost"
+                raise ReconcileError(
+                    Blocked(Reason.RECONCILE_ERROR, message, retryable=True, trace=error.trace)
+                ) from error
+            await handle.record_progress(progress_on_failure)
+            if isinstance(error, LoginFailed):
+                raise
+            raise ReconcileError(_statement_failed(error, description)) from error
+        _log.info("%s has run", description)
+
+
+def _statement_failed(error: SnowflakeError, description: str) -> Blocked:
+    """Describe a failed statement without Snowflake's message, which may quote the SQL."""
+    number = "" if error.number is None else f" with error {error.number:06d}"
+    state = f" ({error.sqlstate})" if error.sqlstate else ""
+    hint = suggest_remedy(error.number)
+    message = f"{description} was refused{number}{state}: the query history has its text{f'. {hint}' if hint else ''}"
+    return replace(blocked_by_error(error, description), message=message)
+
+
+def _row_matches(row: Row, expected: list[Expectation]) -> bool:
+    """Return True if the row meets all expectations."""
+    cells = {name.upper(): value for name, value in row.items()}
+    return all(
+        each.column.upper() in cells and _normalize_cell(cells[each.column.upper()]) == each.value.casefold()
+        for each in expected
+    )
+
+
+def _normalize_cell(value: object) -> str:
+    """Return a value as a case-folded string for comparison. NULL becomes the empty string."""
+    return "" if value is None else str(value).casefold()
+
+
+_MAX_DECISIONS = 8
+"""Maximum number of decisions in one reconcile."""
+
+
+class SQLStatementReconciler(CustomReconciler):
+    """Reconciles SQLStatements."""
+
+    custom_kind = SQL_STATEMENT
+
+    def __init__(self, deps: Dependencies) -> None:
+        super().__init__(deps)
+        self._attempted: dict[Key, tuple[int, set[ScriptPurpose]]] = {}
+
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
+        spec = self._validated_spec(ctx)
+        if spec.paused:
+            raise ReconcileError(Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent"))
+        login = await self._login(ctx, spec)
+        runner = self._build_runner(ctx, spec, login)
+        if spec.management_policies.observe_only:
+            await self._observe_only(ctx, spec, runner, login)
+        else:
+            statement_identity = identity(login.account.key, ctx.resource.namespace, ctx.resource.name)
+            held = await ctx.acquire_claims([statement_identity], login.account.name)
+            (handle,) = held.handles
+            await self._converge(ctx, spec, runner, handle, login)
+        intervals = self._deps.connector.intervals(*_provider_ref(ctx, spec))
+        return Result(interval=intervals.resync)
+
+    async def finalize(self, ctx: ReconcileContext) -> None:
+        deps = self._deps
+        spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
+        if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
+            for claim in await deps.store.list_by_holder(ctx.holder):
+                if claim.spec.holder.is_same(ctx.holder):
+                    await self._revert(ctx, spec, claim)
+        if deps.read_only:
+            raise ReconcileError(Blocked(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays"))
+        await ctx.release()
+
+    async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
+        """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
+        deps, progress = self._deps, claim.spec.progress
+        started = progress is not None and (progress.done or progress.sent or progress.purpose == "revert")
+        if claim.spec.evidence is None and not started:
+            return
+        if reason := await self._retention_reason(ctx, spec, claim):
+            deps.record_event(ctx.resource, Reason.RELEASED, f"nothing is undone: {reason}")
+            return
+        self._validated_spec(ctx)
+        if spec.paused:
+            message = "what has run isn't undone while spec.paused is true: set it to false"
+            raise ReconcileError(Blocked(Reason.DELETE_BLOCKED, message))
+        if deps.read_only:
+            raise ReconcileError(Blocked(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",)))
+        # Check permissions again. `spec.revert` is arbitrary SQL, and the webhook allows any change to a resource that
+        # is being deleted.
+        login = await self._login(ctx, spec, deleting=True)
+        self._check_same_account(claim, login)
+        runner, handle = self._build_runner(ctx, spec, login), ClaimHandle(deps.store, claim)
+        effect = await runner.observe(spec)
+        if progress and progress.sent:
+            await self._resolve_in_flight(ctx, spec, handle, effect, progress)
+        await runner.run(handle, spec, "revert", effect)
+        deps.record_event(ctx.resource, Reason.DROPPED, "spec.revert has run")
+
+    async def _resolve_in_flight(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        handle: ClaimHandle,
+        effect: ObservedEffect | None,
+        progress: ScriptProgress,
+    ) -> None:
+        """Resolve the in-flight statement before reverting.
+
+        The outcome of a revert statement must be known. Any other statement only has to have finished.
+        """
+        state = self._build_input(ctx, spec, handle, effect)
+        if progress.purpose == "revert":
+            decision = resolve_outcome(state, progress)
+            if isinstance(decision, Blocked):
+                raise ReconcileError(decision)
+            await handle.record_progress(_resolved_progress(progress, ran=decision.ran))
+        elif state.in_flight:
+            raise ReconcileError(
+                Blocked(Reason.DELETING, "a statement whose answer was lost may still be running", retryable=True)
+            )
+
+    async def _retention_reason(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> str | None:
+        """Return the reason not to run `spec.revert`, or None."""
+        self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *_provider_ref(ctx, spec)))
+        config = await self._deps.store.get(PROVIDER_CONFIG.path, *_provider_ref(ctx, spec)) or Object({})
+        default = (config.spec.get("deletion") or {}).get("default")
+        proof = claim.spec.evidence
+        if config.annotations.get(ABANDON_DEPENDENTS) == "true":
+            return f"the annotation {ABANDON_DEPENDENTS} of its ProviderConfig abandons it"
+        if (spec.deletion_policy or default) == "Orphan":
+            return "deletionPolicy is Orphan"
+        if spec.management_policies.observe_only:
+            return "it is only observed"
+        if spec.revert is None:
+            return "spec.revert isn't set"
+        if proof is not None and proof.how == "adopted" and spec.deletion_policy is None:
+            return "its effect was adopted, and deletionPolicy: Delete isn't written out"
+        return None
+
+    async def _observe_only(
+        self, ctx: ReconcileContext, spec: SQLStatementSpec, runner: ScriptRunner, login: VerifiedLogin
+    ) -> None:
+        effect = await runner.observe(spec)
+        if effect is None or not effect.matched:
+            raise ReconcileError(
+                Blocked(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
+            )
+        await ctx.report_success("spec.observe shows the effect", _status_fields(login, effect))
+
+    async def _converge(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        runner: ScriptRunner,
+        handle: ClaimHandle,
+        login: VerifiedLogin,
+    ) -> None:
+        """Decide, act and observe until the resource is in sync."""
+        effect = await runner.observe(spec)
+        for _ in range(_MAX_DECISIONS):
+            decision = decide(self._build_input(ctx, spec, handle, effect))
+            if isinstance(decision, Blocked):
+                raise ReconcileError(decision)
+            if isinstance(decision, ScriptDone):
+                await self._finish(ctx, spec, handle, login, effect, decision.drift)
+                return
+            if self._deps.read_only:
+                raise ReconcileError(_read_only_result(decision))
+            match decision:
+                case RecordOutcome(ran=ran):
+                    await handle.record_progress(_resolved_progress(handle.spec.progress, ran=ran))
+                    continue
+                case AdoptEffect():
+                    await handle.record_run(self._build_proof(ctx, login, "adopted", None))
+                    self._deps.record_event(
+                        ctx.resource, Reason.ADOPTED, "spec.observe shows the effect: it is adopted"
+                    )
+                    continue
+                case RevertAndRerun():
+                    await self._revert_for_rerun(spec, runner, handle, effect)
+                case RunScript(purpose=purpose):
+                    await runner.run(handle, spec, purpose, effect)
+                    await self._record_completion(ctx, spec, handle, purpose, login)
+            effect = await runner.observe(spec)
+        raise ReconcileError(
+            Blocked(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run")
+        )
+
+    async def _revert_for_rerun(
+        self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
+    ) -> None:
+        """Revert the previous script before a changed one runs. The intent resumes this step after a crash."""
+        if handle.spec.intent is None:
+            await handle.record_intent("RECREATE", self._deps.now)
+        if script_for(spec, "revert"):
+            await runner.run(handle, spec, "revert", effect)
+        await handle.reset()
+
+    async def _finish(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        handle: ClaimHandle,
+        login: VerifiedLogin,
+        effect: ObservedEffect | None,
+        drift: str,
+    ) -> None:
+        if handle.spec.progress is not None and not self._deps.read_only:
+            await handle.record_progress(None)
+        if not drift:
+            self._attempted.pop(ctx.key, None)
+        await ctx.report_success(_ready_message(handle), _status_fields(login, effect, spec, handle), drift)
+
+    async def _record_completion(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        handle: ClaimHandle,
+        purpose: ScriptPurpose,
+        login: VerifiedLogin,
+    ) -> None:
+        """Record that all statements of a script have run."""
+        if purpose == "execute":
+            hashes = statement_hashes(spec.execute)
+            await handle.record_run(self._build_proof(ctx, login, "created", hashes))
+            self._deps.record_event(
+                ctx.resource, Reason.CREATED, f"spec.execute has run ({_format_statement_count(len(hashes))})"
+            )
+        else:
+            await handle.record_progress(None)
+            self._deps.record_event(ctx.resource, Reason.DRIFT_CORRECTED, f"spec.{purpose} has run")
+        generation, attempted = self._attempted.setdefault(ctx.key, (ctx.resource.generation, set()))
+        if generation != ctx.resource.generation:
+            attempted = set()
+        self._attempted[ctx.key] = ctx.resource.generation, {*attempted, purpose}
+
+    def _build_proof(
+        self,
+        ctx: ReconcileContext,
+        login: VerifiedLogin,
+        origin: Literal["created", "adopted"],
+        hashes: tuple[str, ...] | None,
+    ) -> OwnershipProof:
+        now = self._deps.now
+        force_new_hash = ctx.resource.annotations.get(FORCE_NEW_ANNOTATION)
+        return OwnershipProof(
+            how=origin, created_on=now, role=login.role, time=now, force_new=force_new_hash, statements=hashes
+        )
+
+    def _build_input(
+        self, ctx: ReconcileContext, spec: SQLStatementSpec, handle: ClaimHandle, effect: ObservedEffect | None
+    ) -> StatementInput:
+        progress, annotations = handle.spec.progress, ctx.resource.annotations
+        number = len(progress.done) + 1 if progress and progress.sent else None
+        generation, attempted = self._attempted.get(ctx.key, (ctx.resource.generation, set()))
+        return StatementInput(
+            spec=spec,
+            claim=handle.spec,
+            effect=effect,
+            force_new_hash=annotations.get(FORCE_NEW_ANNOTATION),
+            declared_outcome=annotations.get(OUTCOME_ANNOTATION),
+            in_flight=number is not None
+            and self._deps.in_flight.is_in_flight(handle.uid, number, statement_timeout(spec)),
+            attempted=attempted if generation == ctx.resource.generation else (),
+        )
+
+    def _validated_spec(self, ctx: ReconcileContext) -> SQLStatementSpec:
+        """Parse the spec and check it against the SQL policy, even if the resource is being deleted."""
+        policy = self._deps.sql_policy
+        if not policy.enabled:
+            message = (
+                "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
+            )
+            raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message))
+        spec = ctx.parse_spec(SQLStatementSpec)
+        if errors := SQL_STATEMENT.validate(spec) or SQL_STATEMENT.denials(spec, policy):
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+        return spec
+
+    async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
+        """Return the ProviderConfig's login after checking its allowlists."""
+        deps, namespace = self._deps, ctx.resource.namespace
+        login = await deps.connector.login(ctx.key, *_provider_ref(ctx, spec), deleting=deleting)
+        usage = AccessRequest(SQL_STATEMENT, namespace, {}, context_objects(spec), spec.use_role)
+        await check_permission(deps, ctx.key, spec, usage)
+        return login
+
+    def _build_runner(self, ctx: ReconcileContext, spec: SQLStatementSpec, login: VerifiedLogin) -> ScriptRunner:
+        role_login, resource, context = login.acting_as(spec.use_role), ctx.resource, spec.context or ScriptContext()
+        names = tuple(filter(None, (context.database, context.schema_)))
+        session = SessionContext(context.warehouse, names, statement_timeout(spec), MAX_OBSERVE_ROWS)
+        tag = QueryTag(SQL_STATEMENT.name, resource.namespace, resource.name, resource.uid)
+        return ScriptRunner(self._deps, role_login.settings.with_context(session), tag)
+
+    def _check_same_account(self, claim: Claim, login: VerifiedLogin) -> None:
+        account = claim.spec.identity.account
+        if account.key != login.account.key:
+            message = f"the statements have run in account {account.name}, and the ProviderConfig leads to another one"
+            raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message))
+
+
+def _provider_ref(ctx: ReconcileContext, spec: SQLStatementSpec) -> tuple[str, str]:
+    return spec.provider_ref.namespace or ctx.resource.namespace, spec.provider_ref.name
+
+
+def _resolved_progress(progress: ScriptProgress | None, *, ran: bool) -> ScriptProgress | None:
+    if progress is None:
+        return None
+    completed = (*progress.done, progress.sent) if ran and progress.sent else progress.done
+    return ScriptProgress(purpose=progress.purpose, done=completed)
+
+
+def _read_only_result(decision: RunScript | RecordOutcome | RevertAndRerun | AdoptEffect) -> Blocked:
+    plans = {
+        RunScript: "run its statements",
+        RecordOutcome: "go on with its statements",
+        RevertAndRerun: "undo and run its statements",
+    }
+    plan = plans.get(type(decision), "adopt what is there")
+    return Blocked(Reason.READ_ONLY, f"in mode ReadOnly nothing is sent; it would {plan}", plan=(plan,))
+
+
+def _format_statement_count(count: int) -> str:
+    return f"{count} statement{'s' if count > 1 else ''}"
+
+
+def _ready_message(handle: ClaimHandle) -> str:
+    proof = handle.spec.evidence
+    adopted = proof is not None and proof.how == "adopted"
+    return "the effect was there, and is adopted" if adopted else "spec.execute has run"
+
+
+def _status_fields(
+    login: VerifiedLogin,
+    effect: ObservedEffect | None,
+    spec: SQLStatementSpec | None = None,
+    handle: ClaimHandle | None = None,
+) -> dict[str, object]:
+    proof = handle.spec.evidence if handle else None
+    ran = len(proof.statements or ()) if proof else 0
+    return {
+        "account": login.account.name,
+        "observe_result": ObserveResult(row_count=effect.row_count, matched=effect.matched) if effect else None,
+        "execute_hash": execute_hash(spec) if spec and ran else None,
+        "statements_run": f"{ran} of {ran}" if ran else None,
+        "plan": None,
+    }

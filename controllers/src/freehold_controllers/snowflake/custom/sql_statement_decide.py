@@ -1,0 +1,196 @@
+"""Pure decision logic for SQLStatements, based on the claim and the result of `spec.observe`."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Literal
+
+from freehold.api.reasons import Reason
+from freehold.claims.model import ClaimSpec, ScriptProgress
+from freehold.snowflake.kinds.custom.sql_statement import (
+    OUTCOME_ANNOTATION,
+    SQLStatementSpec,
+    execute_changed_message,
+    execute_hash,
+)
+from freehold.snowflake.planner.state import Blocked
+from freehold.snowflake.sql import script
+
+ScriptPurpose = Literal["execute", "update", "revert"]
+
+
+@dataclass(frozen=True, slots=True)
+class ObservedEffect:
+    """Result of `spec.observe`.
+
+    Attributes:
+        matched: True if a row shows the script's effect.
+    """
+
+    row_count: int
+    matched: bool
+
+
+@dataclass(frozen=True, slots=True)
+class StatementInput:
+    """Input to the decision for one SQLStatement.
+
+    Attributes:
+        effect: Result of `spec.observe`, or None if the field is not set.
+        force_new_hash: Value of the force-new annotation.
+        declared_outcome: Value of the statement-outcome annotation.
+        in_flight: True if a statement with an unknown outcome may still be running.
+        attempted: Scripts that already ran for this generation without producing the effect.
+    """
+
+    spec: SQLStatementSpec
+    claim: ClaimSpec
+    effect: ObservedEffect | None = None
+    force_new_hash: str | None = None
+    declared_outcome: str | None = None
+    in_flight: bool = False
+    attempted: Collection[ScriptPurpose] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class RunScript:
+    """Run the remaining statements of a script."""
+
+    purpose: ScriptPurpose
+
+
+@dataclass(frozen=True, slots=True)
+class RecordOutcome:
+    """Record the outcome of the statement whose response was lost."""
+
+    ran: bool
+
+
+@dataclass(frozen=True, slots=True)
+class RevertAndRerun:
+    """Revert the statements that have run, then start from the first statement."""
+
+
+@dataclass(frozen=True, slots=True)
+class AdoptEffect:
+    """Record that the effect already existed."""
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptDone:
+    """No action is needed.
+
+    Attributes:
+        drift: Description of uncorrected drift. Empty if there is none.
+    """
+
+    drift: str = ""
+
+
+StatementDecision = RunScript | RecordOutcome | RevertAndRerun | AdoptEffect | ScriptDone | Blocked
+
+
+def script_for(spec: SQLStatementSpec, purpose: ScriptPurpose) -> str:
+    """Return the script for a purpose, or an empty string if it is not set."""
+    return {"execute": spec.execute, "update": spec.update, "revert": spec.revert}[purpose] or ""
+
+
+def statement_hashes(text: str) -> tuple[str, ...]:
+    """Return the hash of each statement in a valid script."""
+    return tuple(each.hash for each in script.split_statements(text)) if text else ()
+
+
+def completed_hashes(
+    progress: ScriptProgress | None, purpose: ScriptPurpose, hashes: tuple[str, ...]
+) -> tuple[str, ...]:
+    """Return the hashes of the completed statements, or nothing if the script no longer starts with them."""
+    completed = progress.done if progress and progress.purpose == purpose else ()
+    return completed if hashes[: len(completed)] == completed else ()
+
+
+def decide(state: StatementInput) -> StatementDecision:
+    """Return the next action for a resource that is not being deleted."""
+    spec, claim, progress = state.spec, state.claim, state.claim.progress
+    if progress and progress.sent:
+        return resolve_outcome(state, progress)
+    if claim.intent:
+        return RevertAndRerun()
+    hashes = statement_hashes(spec.execute)
+    if claim.evidence is None:
+        return _decide_first_run(state, hashes)
+    if claim.evidence.statements not in (None, hashes):
+        return _decide_changed_script(state)
+    if state.effect is None or state.effect.matched:
+        return ScriptDone()
+    return _decide_missing_effect(state, state.effect)
+
+
+def resolve_outcome(state: StatementInput, progress: ScriptProgress) -> RecordOutcome | Blocked:
+    """Determine the outcome of a statement whose response was lost. Block if it cannot be determined."""
+    total = len(statement_hashes(script_for(state.spec, progress.purpose)))
+    number = len(progress.done) + 1
+    verifiable = progress.telling and state.effect is not None
+    took_effect = state.effect is not None and state.effect.matched is (progress.purpose != "revert")
+    name = f"statement {number} of spec.{progress.purpose}"
+    since = progress.since.isoformat(timespec="seconds") if progress.since else ""
+    if (verifiable and took_effect) or state.declared_outcome == f"{since}/ran":
+        return RecordOutcome(True)
+    if state.in_flight:
+        return Blocked(
+            Reason.RECONCILE_ERROR, f"{name} may still be running, since its answer was lost", retryable=True
+        )
+    # With several statements, a missing effect proves nothing, because it may depend on the later ones.
+    if (verifiable and total == 1) or state.spec.idempotent or state.declared_outcome == f"{since}/lost":
+        return RecordOutcome(False)
+    return Blocked(
+        Reason.OUTCOME_UNKNOWN,
+        f"{name} was sent at {since}, and whether it has run isn't known: it isn't sent again. Look for it in the "
+        f"query history by its query tag, and set the annotation {OUTCOME_ANNOTATION} to {since}/ran or {since}/lost",
+    )
+
+
+def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> StatementDecision:
+    progress = state.claim.progress
+    if progress is None and state.effect and state.effect.matched:
+        if state.spec.management_policies.adoption_policy == "adopt":
+            return AdoptEffect()
+        message = (
+            "spec.observe shows the effect already, though nothing was run: it is left alone. Set "
+            "managementPolicies.adoptionPolicy to adopt to take it over without running spec.execute"
+        )
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, message)
+    if progress and progress.purpose == "execute" and completed_hashes(progress, "execute", hashes) != progress.done:
+        return _decide_changed_script(state)
+    return RunScript("execute")
+
+
+def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
+    """Decide for a script that has changed since it ran."""
+    script_hash, proof = execute_hash(state.spec), state.claim.evidence
+    if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
+        return RevertAndRerun()
+    return Blocked(Reason.IMMUTABLE_FIELD, execute_changed_message(state.spec))
+
+
+def _decide_missing_effect(state: StatementInput, effect: ObservedEffect) -> StatementDecision:
+    spec = state.spec
+    detect_only = spec.management_policies.drift_policy == "detect-only"
+    if effect.row_count and spec.observe_expect:
+        drift = f"spec.observe has {effect.row_count} rows, and none is as spec.observeExpect wants it"
+        if detect_only or not spec.update:
+            return ScriptDone(drift)
+        return _not_converging("update", drift) if "update" in state.attempted else RunScript("update")
+    if "execute" in state.attempted:
+        return _not_converging("execute", "spec.observe doesn't show the effect")
+    recreate = (spec.vanished_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
+    if recreate and not detect_only:
+        return RunScript("execute")
+    message = (
+        "spec.observe doesn't show the effect any more: set vanishedPolicy to Recreate to have spec.execute run again"
+    )
+    return Blocked(Reason.VANISHED, message)
+
+
+def _not_converging(purpose: ScriptPurpose, problem: str) -> Blocked:
+    return Blocked(Reason.NOT_CONVERGING, f"{problem}, though spec.{purpose} has run: correct one of the two")

@@ -1,0 +1,386 @@
+"""Entry points, options and wiring of the `freehold-account` and `freehold-schema` controllers."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Iterable, Mapping
+from datetime import timedelta
+from enum import StrEnum
+from functools import partial
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from freehold.admission.options import (
+    DEFAULT_ALLOWED_HOSTS,
+    AllowedHosts,
+    AllowedPrivilegedRoles,
+    ConflictDetail,
+    DisabledKinds,
+    LogFormat,
+    LogLevel,
+    SqlStatementDenied,
+    SqlStatements,
+    SqlStatementWords,
+    WorkloadIdentityNamespaces,
+    with_option_groups,
+)
+from freehold.api.resource import Domain, ResourceType
+from freehold.catalog import registry
+from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import CLAIM
+from freehold.claims.store import ClaimStore
+from freehold.kube.client import KubeClient
+from freehold.kube.lease_lock import LOCK_LABEL as TURN
+from freehold.kube.lease_lock import LeaseLock
+from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
+from freehold.kube.probes import Endpoints
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.login_guard import LoginGuard
+from freehold.snowflake.client.rate_limiter import RateLimits
+from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold.snowflake.kinds.registry import KINDS, kinds_in_domain
+from freehold.snowflake.provider.config import (
+    DEFAULT_ACCOUNT_RATE_LIMIT,
+    DEFAULT_CONTROLLER_RATE_LIMIT,
+    PROVIDER_CONFIG,
+    RateLimit,
+)
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold.telemetry import logs, tracing
+from freehold_controllers.common.claim_gc import run_claim_gc
+from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.metrics import ResourceMetrics
+from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.runtime import watches
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.runtime.manager import (
+    BackgroundTask,
+    Manager,
+    reset_unacknowledged_connections,
+    tune_interpreter,
+)
+from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
+from freehold_controllers.runtime.worker import KeyHooks, Reconcile, ReconcileOutcome
+from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
+from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
+from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from freehold_controllers.snowflake.managed.connector import Connector
+from freehold_controllers.snowflake.managed.context import Dependencies, provider_name
+from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_controllers.snowflake.managed.shard_key import shard_key
+from freehold_controllers.snowflake.rate_limits import AccountRateLimits, RateLimitSharing
+
+ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
+"""Reconciler factories for the resource types of a domain that are not Snowflake objects."""
+
+Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Statements a second, where no ProviderConfig says it.")]
+Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Statements at once, where no ProviderConfig says it.")]
+
+
+class Mode(StrEnum):
+    """Controls whether the controller writes to Snowflake."""
+
+    READ_WRITE = "ReadWrite"
+    READ_ONLY = "ReadOnly"
+
+
+def start(
+    domain: Domain, custom_reconcilers: ReconcilerFactories | None = None, *, collects_garbage: bool = False
+) -> None:
+    """Parse the command line and run the controller of a domain.
+
+    Args:
+        custom_reconcilers: Reconcilers to run in addition to those for the domain's Snowflake kinds.
+        collects_garbage: True for the one controller that garbage-collects claims and lock Leases.
+    """
+
+    @with_option_groups
+    def run(
+        options: ControllerOptions,
+        endpoints: Endpoints,
+        installation_id: Annotated[str, typer.Option(help="Id of the installation in query tags.")] = "freehold",
+        allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
+        workload_identity_namespaces: WorkloadIdentityNamespaces = "",
+        workload_identity_token: Annotated[
+            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in place.")
+        ] = None,
+        allowed_privileged_roles: AllowedPrivilegedRoles = "",
+        conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
+        disabled_kinds: DisabledKinds = "",
+        statement_timeout: Annotated[
+            int, typer.Option(min=1, help="Seconds that a statement may run before Snowflake ends it.")
+        ] = 60,
+        mode: Annotated[
+            Mode, typer.Option(help="ReadOnly plans into status and metrics, and sends nothing that writes.")
+        ] = Mode.READ_WRITE,
+        controller_rate: Rate = DEFAULT_CONTROLLER_RATE_LIMIT.rate,
+        controller_burst: Burst = DEFAULT_CONTROLLER_RATE_LIMIT.burst,
+        account_rate: Rate = DEFAULT_ACCOUNT_RATE_LIMIT.rate,
+        account_burst: Burst = DEFAULT_ACCOUNT_RATE_LIMIT.burst,
+        protect_secrets: Annotated[
+            bool, typer.Option(help="Hold what ProviderConfigs log in with by a finalizer.")
+        ] = True,
+        field_exports: Annotated[
+            bool,
+            typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and Secrets."),
+        ] = False,
+        sql_statements: SqlStatements = False,
+        sql_statement_words: SqlStatementWords = "",
+        sql_statement_denied: SqlStatementDenied = "",
+        log_level: LogLevel = "info",
+        log_format: LogFormat = logs.Format.JSON,
+    ) -> None:
+        """Reconcile the custom resources of one domain with Snowflake."""
+        logs.configure(log_level, log_format)
+        settings = options.settings(domain, endpoints)
+        tune_interpreter()
+        with tracing.export_spans(settings.name):
+            asyncio.run(
+                serve(
+                    domain,
+                    custom_reconcilers or {},
+                    settings,
+                    installation_id,
+                    statement_timeout=timedelta(seconds=statement_timeout),
+                    collects_garbage=collects_garbage,
+                    mode=mode,
+                    disabled=registry.parse_disabled_kinds(disabled_kinds),
+                    rate_limits=RateLimits(
+                        RateLimit(rate=controller_rate, burst=controller_burst),
+                        RateLimit(rate=account_rate, burst=account_burst),
+                    ),
+                    protect_secrets=protect_secrets,
+                    login_policy=LoginPolicy(
+                        allowed_hosts=tuple(allowed_hosts.split(",")),
+                        workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
+                        token_file=workload_identity_token,
+                    ),
+                    allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
+                    conflict_detail=conflict_detail,
+                    field_exports=field_exports,
+                    sql_policy=ScriptPolicy.parse(sql_statement_words, sql_statement_denied, enabled=sql_statements),
+                )
+            )
+
+    typer.run(run)
+
+
+async def serve(
+    domain: Domain,
+    custom_reconcilers: ReconcilerFactories,
+    settings: ManagerSettings,
+    installation: str,
+    *,
+    statement_timeout: timedelta,
+    collects_garbage: bool,
+    mode: Mode,
+    disabled: frozenset[str],
+    rate_limits: RateLimits,
+    protect_secrets: bool,
+    login_policy: LoginPolicy,
+    allowed_privileged_roles: frozenset[str],
+    conflict_detail: OwnerDetail,
+    field_exports: bool,
+    sql_policy: ScriptPolicy,
+) -> None:
+    """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
+    tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(), InFlightStatements(statement_timeout)
+    read_only = mode is Mode.READ_ONLY
+    kube = KubeClient.from_environment()
+    # Locks use the membership lease duration, so a replica that takes over from a failed one soon gets its locks too.
+    locks = LeaseLock(kube, settings.namespace, settings.instance, settings.lease_duration)
+    rate_sharing = RateLimitSharing()
+
+    def fence() -> None:
+        manager.replica.require_active()
+
+    def forget(key: Key) -> None:
+        reconciler.forget(key)
+
+    snowflake = SnowflakeClient(
+        installation,
+        statement_timeout=statement_timeout,
+        login_guard=LoginGuard(locks),
+        rate_limiter=rate_sharing.rate_limiter,
+        fence=fence,
+    )
+    async with kube, snowflake:
+        watches = [
+            *_build_watches(
+                domain,
+                custom_reconcilers,
+                tracker,
+                claim_index,
+                ResourceMetrics(settings.covers),
+                in_flight,
+                AccountRateLimits(rate_sharing.rate_limiter, rate_limits),
+                snowflake,
+                exports=field_exports and FIELD_EXPORT.resource.path in custom_reconcilers,
+            ),
+            # Exclude login lock Leases. They could exceed one page, and all replicas must be listed at once.
+            Watch(
+                LEASES, namespace=settings.namespace, label_selector=f"!{TURN}", map_change=rate_sharing.on_lease_change
+            ),
+        ]
+        watches = [each for each in watches if each.path.kind not in disabled]
+        manager = Manager(
+            kube,
+            settings,
+            watches,
+            key_hooks=KeyHooks(shard_key, forget=forget),
+            lease_annotations=rate_sharing.lease_annotations,
+            on_lost=reset_unacknowledged_connections,
+        )
+        configs = manager.reflectors[PROVIDER_CONFIG.kind].store
+        secrets = SecretCache(manager, tracker)
+        deps = Dependencies(
+            kube=kube,
+            namespace=settings.namespace,
+            manager=settings.name,
+            store=ClaimStore(kube),
+            snowflake=snowflake,
+            connector=Connector(configs, secrets, tracker, login_policy),
+            secrets=secrets,
+            recorder=manager.recorder,
+            tracker=tracker,
+            claim_index=claim_index,
+            reflectors=manager.reflectors,
+            in_flight=in_flight,
+            allowed_privileged_roles=allowed_privileged_roles,
+            conflict_detail=conflict_detail,
+            require_active=_reject_write if read_only else fence,
+            read_only=read_only,
+            disabled=disabled,
+            protect_secrets=protect_secrets,
+            field_exports=field_exports,
+            sql_policy=sql_policy,
+        )
+        reconciler = ManagedReconciler(deps)
+        by_kind: dict[str, Reconcile] = {kind.name: reconciler for kind in kinds_in_domain(domain)}
+        by_kind |= {path.kind: factory(deps) for path, factory in custom_reconcilers.items()}
+        singletons: list[BackgroundTask] = [locks.run_garbage_collector] if collects_garbage else []
+        if collects_garbage and not read_only:
+            singletons.append(partial(run_claim_gc, deps, settings.resync, settings.covers))
+        snowflake.breakers.add_listener(
+            partial(
+                _on_breaker_change, manager, snowflake, reconciles_configs=PROVIDER_CONFIG.path in custom_reconcilers
+            )
+        )
+        await manager.run(
+            partial(_dispatch, by_kind),
+            partial(rate_sharing.run_early_renewals, manager.replica.trigger_rebalance),
+            secrets.run_eviction,
+            *(partial(manager.run_singleton, each) for each in singletons),
+        )
+
+
+def _on_breaker_change(
+    manager: Manager, snowflake: SnowflakeClient, provider: str, *, reconciles_configs: bool
+) -> None:
+    """Update the ProviderConfig's status, and resume its paused resources if the circuit breaker has closed.
+
+    Args:
+        provider: The ProviderConfig, as `<namespace>/<name>`.
+        reconciles_configs: True if this controller reconciles ProviderConfigs.
+    """
+    if reconciles_configs:
+        manager.enqueue([(Key(PROVIDER_CONFIG.kind, *provider.split("/")), Priority.RETRY)])
+    if snowflake.breakers.open_reason(provider) is None:
+        manager.resume_group(provider)
+
+
+def _reject_write() -> None:
+    """Reject every write statement. This is the last safeguard in ReadOnly mode."""
+    raise RuntimeError("a statement that writes was about to be sent in mode ReadOnly")
+
+
+async def _dispatch(by_kind: Mapping[str, Reconcile], key: Key, not_before: float) -> ReconcileOutcome:
+    return await by_kind[key.kind](key, not_before)
+
+
+def _own_group(resource: Object) -> str:
+    return str(resource.key)
+
+
+def _build_watches(
+    domain: Domain,
+    custom_reconcilers: ReconcilerFactories,
+    tracker: DependencyTracker,
+    claim_index: ClaimIndex,
+    metrics: ResourceMetrics,
+    in_flight: InFlightStatements,
+    limits: AccountRateLimits,
+    snowflake: SnowflakeClient,
+    *,
+    exports: bool,
+) -> list[Watch]:
+    """Return the watches for everything that can affect the domain's resources. Secrets are watched on demand."""
+
+    def on_claim_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        claim_index.on_change(before, after)
+        if before is not None and (after is None or after.uid != before.uid):
+            in_flight.forget(before.uid)
+        return tracker.keys_to_enqueue(before, after)
+
+    def on_resource_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        metrics.on_change(before, after)
+        return tracker.keys_to_enqueue(before, after)
+
+    def on_config_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        limits.on_change(before, after)
+        if before is not None and after is None:
+            snowflake.forget(f"{before.namespace}/{before.name}")
+        return on_resource_change(before, after)
+
+    reconciled_types = {kind.resource.path for kind in kinds_in_domain(domain)} | custom_reconcilers.keys()
+
+    def build_watch(path: ResourceType, group: Callable[[Object], str]) -> Watch:
+        # A FieldExport can read any status field, so exports need the full objects in the cache.
+        transform = watches.trim_metadata if path in reconciled_types or exports else watches.trim_dependency
+        return Watch(
+            path,
+            reconciled=path in reconciled_types,
+            map_change=on_resource_change,
+            group=group,
+            transform=transform,
+            large=True,
+        )
+
+    return [
+        # Each ProviderConfig has its own group, so a hanging login and its resources do not block each other.
+        Watch(
+            PROVIDER_CONFIG.path,
+            reconciled=PROVIDER_CONFIG.path in reconciled_types,
+            map_change=on_config_change,
+            group=_own_group,
+        ),
+        *(build_watch(kind.resource.path, provider_name) for kind in KINDS.values()),
+        *(
+            build_watch(each.resource.path, provider_name if each.uses_provider else no_group)
+            for each in CUSTOM_KINDS.values()
+            if domain.can_read(each.domain)
+        ),
+        Watch(CLAIM.path, map_change=on_claim_change, transform=watches.trim_claim, large=True),
+        Watch(NAMESPACES, map_change=tracker.keys_to_enqueue, transform=watches.trim_namespace),
+    ]
+
+
+def account_main() -> None:
+    """Run the `freehold-account` controller."""
+    start(Domain.ACCOUNT, {PROVIDER_CONFIG.path: ProviderConfigReconciler}, collects_garbage=True)
+
+
+def schema_main() -> None:
+    """Run the `freehold-schema` controller."""
+    start(
+        Domain.SCHEMA,
+        {FIELD_EXPORT.resource.path: FieldExportReconciler, SQL_STATEMENT.resource.path: SQLStatementReconciler},
+    )

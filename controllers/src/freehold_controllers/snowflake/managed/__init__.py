@@ -1,0 +1,1 @@
+"""The generic reconciler of declared Snowflake kinds. Start with `reconciler`."""

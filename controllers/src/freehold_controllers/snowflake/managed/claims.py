@@ -1,0 +1,272 @@
+"""Acquisition and release of a resource's claims.
+
+Claims are read live before any action. The controller acquires those that the webhook has not.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol
+
+from freehold.api.reasons import Reason
+from freehold.base.identity import Binding, Identity
+from freehold.claims import messages
+from freehold.claims.acquire import (
+    Acquired,
+    ClaimConflict,
+    HolderUnknown,
+    TransferPending,
+    acquire_all,
+    differs_in_spelling,
+)
+from freehold.claims.model import CLAIM, Claim, Holder, new_claim
+from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
+from freehold.claims.store import parse_claim
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.planner.state import Blocked
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.finalizers import FINALIZER
+from freehold_controllers.snowflake.managed import status
+from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+
+
+class Claimant(Protocol):
+    """A resource that holds claims."""
+
+    @property
+    def key(self) -> Key: ...
+
+    @property
+    def holder(self) -> Holder: ...
+
+    @property
+    def has_bindings(self) -> bool: ...
+
+
+@dataclass(frozen=True, slots=True)
+class HeldClaims:
+    """The claims that a resource holds.
+
+    Attributes:
+        handles: One claim per identity, in the order of the identities.
+        stale: Claims on bindings that are no longer in the spec and may have to be revoked.
+    """
+
+    handles: tuple[ClaimHandle, ...]
+    stale: tuple[Claim, ...] = ()
+
+
+def cached_settled_claims(
+    deps: Dependencies, cached: CachedRead, managed: ManagedResource, identities: Sequence[Identity]
+) -> HeldClaims | None:
+    """Return the resource's claims from the cache, or None if a live read is needed.
+
+    The cache is sufficient if the claims match the sorted `identities` exactly and are all settled. The claims are
+    added to `cached` for later confirmation.
+    """
+    hashes = [each.hash for each in identities]
+    if FINALIZER not in managed.object.finalizers or any(
+        bulk_grants.parse_bulk_grant(each.name) for each in identities
+    ):
+        return None
+    if _cached_claim_names(deps, managed) != frozenset(hashes):
+        return None
+    handles = []
+    for name in hashes:
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
+        stored = cached.get(CLAIM.path, "", name)
+        if stored is None or not (claim := parse_claim(stored)).spec.settled:
+            return None
+        handles.append(ClaimHandle(deps.store, claim))
+    return HeldClaims(tuple(handles))
+
+
+async def acquire_claims(
+    deps: Dependencies,
+    managed: Claimant,
+    identities: Sequence[Identity],
+    account_name: str,
+    *,
+    ceded: Collection[str] = (),
+    prefetched: Mapping[str, Claim | None] | None = None,
+) -> HeldClaims:
+    """Acquire the claims for all identities of a resource, or acquire no new claim.
+
+    Args:
+        identities: The resource's current identities, sorted.
+        account_name: ORGANIZATION.ACCOUNT.
+        ceded: Hashes of identities that the resource also covers but leaves to their current holders.
+        prefetched: Claims by hash that this reconcile has already read live.
+
+    Raises:
+        ReconcileError: Another resource holds a claim, a transfer is pending, or this resource already owns a different
+            object.
+    """
+    for each in (*(identity.hash for identity in identities), *ceded):
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", each))
+    existing = dict(prefetched or {})
+    existing |= await deps.store.read_all([each.hash for each in identities if each.hash not in existing])
+    desired = [new_claim(each, account_name, managed.holder) for each in identities]
+    ours = {
+        claim.name: claim
+        for each in desired
+        if (claim := existing[each.name])
+        and claim.spec.holder.is_same(managed.holder)
+        and not differs_in_spelling(claim.spec, each.spec)
+    }
+    missing = [each for each in desired if each.name not in ours]
+    stale: Sequence[Claim] = ()
+    if managed.has_bindings or missing or any(claim.spec.evidence is None for claim in ours.values()):
+        # A claim pins the identity. Before a create or adoption, check that the resource does not already own an object
+        # that its references or provider resolved to earlier.
+        stale = await _prune_claims(deps, managed, identities)
+    outcome = await acquire_all(deps.store, missing, dry_run=deps.read_only)
+    acquired = [each.claim for each in outcome if isinstance(each, Acquired)] if isinstance(outcome, tuple) else []
+    if len(acquired) < len(missing):
+        if len(identities) > 1:
+            # All or nothing. Unused claims would block other resources.
+            await _release_unused(deps, await _list_claims(deps, managed))
+        raise ReconcileError(_blocked_by_holder(deps, managed, outcome))
+    ours |= {claim.name: claim for claim in acquired}
+    return HeldClaims(
+        tuple(ClaimHandle(deps.store, ours[each.hash]) for each in identities),
+        # A ceded claim that this resource now holds was just transferred to it and must not be revoked.
+        tuple(each for each in stale if each.name not in ceded),
+    )
+
+
+async def _prune_claims(deps: Dependencies, managed: Claimant, identities: Sequence[Identity]) -> Sequence[Claim]:
+    """Release the unused claims and return the stale bindings to revoke. Raise if the identity has changed."""
+    stale = find_stale_claims(
+        await _list_claims_if_unknown(deps, managed, *(claim.hash for claim in identities)), identities
+    )
+    for claim in stale.pinned:
+        pinned, current = claim.spec.identity, identities[0]
+        raise ReconcileError(
+            Blocked(
+                Reason.IDENTITY_CHANGED,
+                f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but computes "
+                f"to {current.fqn} in {current.account} now: nothing is sent. Change the manifest, reference or provider back, "
+                "or delete the resource and apply it again",
+            )
+        )
+    await _release_unused(deps, stale.unused)
+    return stale.bound
+
+
+async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
+    """Delay an ownership transfer until the resource that manages the object has recorded its ownership.
+
+    An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
+    different owners.
+
+    Args:
+        managed: The resource that transfers ownership.
+        identity: Identity of its binding.
+
+    Raises:
+        ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
+    """
+    transferred = managed.kind.moves(identity.name) if isinstance(identity.name, Binding) else None
+    if transferred is None:
+        return
+    object_type, name = transferred
+    namespace_class = next(
+        (kind.object_class for kind in KINDS.values() if kind.object_type == object_type), object_type
+    )
+    target = Identity(identity.account, namespace_class, name)
+    deps.tracker.track(managed.key, Key(CLAIM.kind, "", target.hash))
+    claim = await deps.store.read(target.hash)
+    if claim is None:
+        return
+    holder = claim.spec.holder
+    holder_name = (
+        str(holder) if holder.namespace == managed.object.namespace else f"a {holder.kind} in another namespace"
+    )
+    declared = f"{object_type.lower()} {target.fqn} is declared by {holder_name}"
+    if claim.spec.evidence is not None:
+        status.warn_owner_mismatch(deps, managed, declared, holder)
+        return
+    deps.tracker.track(managed.key, Key(holder.kind, holder.namespace, holder.name))
+    message = f"{declared}, which hasn't made it yet"
+    raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True))
+
+
+async def _release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
+    for claim in claims if not deps.read_only else ():
+        if not claim.spec.may_own_object:
+            await deps.store.delete(claim)
+
+
+def _blocked_by_holder(
+    deps: Dependencies,
+    managed: Claimant,
+    outcome: tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown,
+) -> Blocked:
+    """Describe why a claim was not acquired, and enqueue the resource when the holder changes."""
+    failure = (
+        next(each for each in outcome if isinstance(each, TransferPending)) if isinstance(outcome, tuple) else outcome
+    )
+    claim = failure.claim
+    deps.tracker.track(managed.key, _holder_key(claim))
+    if isinstance(failure, TransferPending):
+        message = messages.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
+        return Blocked(Reason.AWAITING_HAND_OVER, message)
+    format_message = (
+        messages.holder_unknown_message if isinstance(failure, HolderUnknown) else messages.conflict_message
+    )
+    message = format_message(claim, managed.holder, deps.conflict_detail)
+    # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
+    since = claim.held_since
+    return Blocked(Reason.CONFLICT_DETECTED, message, retryable=since is not None and deps.now - since < GRACE_PERIOD)
+
+
+async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
+    """Release the claims of a resource that has become observe-only. The objects are not changed.
+
+    Returns:
+        True if no claim remains. Unsettled claims are kept.
+    """
+    # Read live while the finalizer is set. Once it is removed, a missed claim would never be released.
+    has_finalizer = FINALIZER in managed.object.finalizers
+    held = await (_list_claims(deps, managed) if has_finalizer else _list_claims_if_unknown(deps, managed))
+    for claim in held:
+        if not claim.spec.in_flight:
+            await deps.store.delete(claim)
+            if claim.spec.evidence is not None:
+                message = f"{claim.spec.identity.fqn} is only observed from now on, and owned by no resource"
+                deps.record_event(managed.object, Reason.RELEASED, message)
+    return not any(claim.spec.in_flight for claim in held)
+
+
+def holds_nothing(deps: Dependencies, managed: ManagedResource) -> bool:
+    """Return True if the resource has neither a finalizer nor, according to the cache, any claim."""
+    return FINALIZER not in managed.object.finalizers and _cached_claim_names(deps, managed) == frozenset()
+
+
+def _cached_claim_names(deps: Dependencies, managed: Claimant) -> frozenset[str] | None:
+    """Return the names of the resource's cached claims, or None if the cache has not synced."""
+    return deps.claim_index.held_by(managed.holder) if deps.reflectors[CLAIM.kind].complete else None
+
+
+async def _list_claims_if_unknown(deps: Dependencies, managed: Claimant, *known: str) -> Sequence[Claim]:
+    """List the resource's claims live. Return nothing if the cache shows no claims other than `known`."""
+    # Listing is expensive, because the API server scans all claims.
+    if (cached_names := _cached_claim_names(deps, managed)) is not None and cached_names <= set(known):
+        return ()
+    return await _list_claims(deps, managed)
+
+
+async def _list_claims(deps: Dependencies, managed: Claimant) -> Sequence[Claim]:
+    """List the resource's claims from the API server."""
+    claims = await deps.store.list_by_holder(managed.holder)
+    return [each for each in claims if each.spec.holder.is_same(managed.holder)]
+
+
+def _holder_key(claim: Claim) -> Key:
+    holder = claim.spec.holder
+    return Key(holder.kind, holder.namespace, holder.name)

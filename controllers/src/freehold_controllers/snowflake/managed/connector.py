@@ -1,0 +1,191 @@
+"""Resolution of a ProviderConfig and its Secret to a login that the account controller has verified.
+
+A ProviderConfig is usable only with the generation and Secret values that were verified. A wrong password is therefore
+tried once, by the account controller, however many resources depend on it.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from pydantic import ValidationError
+
+from freehold.api.reasons import Reason
+from freehold.catalog.resolve import format_validation_error
+from freehold.claims.model import Account
+from freehold.kube.conditions import get_conditions
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.planner.state import Blocked
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec, ProviderConfigStatus, parse_duration
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.secrets import CachedSecret, SecretCache, credentials_secret_name
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+
+
+@dataclass(frozen=True, slots=True)
+class VerifiedLogin:
+    """A login that worked when it was last verified.
+
+    Attributes:
+        account: The verified account.
+        user: Exact name of the Snowflake user.
+    """
+
+    settings: ConnectionSettings
+    role: str
+    account: Account
+    user: str = ""
+
+    def acting_as(self, role: str | None) -> VerifiedLogin:
+        """Return this login with another role. None keeps the current role."""
+        return self if role is None else replace(self, settings=self.settings.with_role(role), role=role)
+
+
+@dataclass(frozen=True, slots=True)
+class ResyncIntervals:
+    """Resync intervals set by a ProviderConfig. None means the default.
+
+    Attributes:
+        resync: Time between shallow observations.
+        deep: Time between deep observations.
+    """
+
+    resync: timedelta | None = None
+    deep: timedelta | None = None
+
+
+class Connector:
+    """Provides logins and settings from the cached ProviderConfigs."""
+
+    def __init__(
+        self,
+        configs: Mapping[tuple[str, str], Object],
+        secrets: SecretCache,
+        tracker: DependencyTracker,
+        policy: LoginPolicy,
+    ) -> None:
+        """Initialize the connector.
+
+        Args:
+            configs: Informer cache of ProviderConfigs, by namespace and name.
+            policy: Hosts and identities that the installation allows for logins.
+        """
+        self._configs = configs
+        self._secrets = secrets
+        self._tracker = tracker
+        self._policy = policy
+        self._logins: dict[str, VerifiedLogin] = {}
+
+    async def login(self, dependent: Key, namespace: str, name: str, *, deleting: bool = True) -> VerifiedLogin:
+        """Return the verified login of a ProviderConfig, and enqueue `dependent` when it changes.
+
+        Args:
+            deleting: True if `dependent` is being deleted. Only then can it use a ProviderConfig that is being deleted.
+
+        Raises:
+            ReconcileError: The ProviderConfig is missing, being deleted, not ready or not yet verified.
+        """
+        self._tracker.track(dependent, Key(PROVIDER_CONFIG.kind, namespace, name))
+        config = self._configs.get((namespace, name))
+        if config is None:
+            raise _not_ready_error(
+                f"ProviderConfig {namespace}/{name} doesn't exist: apply it, or correct spec.providerRef"
+            )
+        if config.deleting and not deleting:
+            raise _not_ready_error(
+                f"ProviderConfig {namespace}/{name} is being deleted: use another one in spec.providerRef"
+            )
+        if config.deleting and config.uid in self._logins:
+            # Use the cached login. In a namespace deletion, the Secret can disappear before the last resource.
+            return self._logins[config.uid]
+        status = _ready_status(config, dependent)
+        secret, settings = await self.settings(dependent, config)
+        if status.account is None:
+            raise _unverified_error(config)
+        account = Account(key=status.account.key, name=status.account.name)
+        role = settings.role or status.role or ""
+        # Always activate the role by name, because the user's default role can change.
+        login = VerifiedLogin(settings.with_role(role or None), role, account, status.user or "")
+        # A Secret that was rewritten with the same values needs no new verification.
+        if secret.version != status.secret_resource_version and self._logins.get(config.uid) != login:
+            raise _unverified_error(config, " with its present Secret")
+        self._cache_login(config, login)
+        return login
+
+    def intervals(self, namespace: str, name: str) -> ResyncIntervals:
+        """Return the resync intervals of a ProviderConfig. They are unset if it does not exist."""
+        config = self._configs.get((namespace, name))
+        values = [config and config.spec.get(field) for field in ("resyncInterval", "deepResyncInterval")]
+        return ResyncIntervals(*(parse_duration(each) if each else None for each in values))
+
+    def _cache_login(self, config: Object, login: VerifiedLogin) -> None:
+        if config.uid not in self._logins:
+            for deleted_uid in self._logins.keys() - {each.uid for each in self._configs.values()}:
+                del self._logins[deleted_uid]
+        self._logins[config.uid] = login
+
+    async def settings(self, dependent: Key, config: Object) -> tuple[CachedSecret, ConnectionSettings]:
+        """Return the Secret and connection settings of a ProviderConfig, whether or not it is verified.
+
+        Raises:
+            ConfigurationError: The spec or the Secret is unusable.
+            ApiError: The Secret cannot be read at the moment.
+        """
+        try:
+            spec = config.parsed(ProviderConfigSpec)
+        except ValidationError as error:
+            raise ConfigurationError(f"the manifest can't be used: {format_validation_error(error)}") from error
+        secret = CachedSecret(None, None)
+        if name := credentials_secret_name(config):
+            secret = await self._secrets.read(dependent, config.namespace, name)
+        account = config.status.get("account") or {}
+        settings = build_connection_settings(
+            spec,
+            namespace=config.namespace,
+            name=config.name,
+            secret=secret.data,
+            policy=self._policy,
+            account_key=account.get("key"),
+            revision=config_revision(config, secret),
+            as_of=time.monotonic(),
+        )
+        return secret, settings
+
+
+def config_revision(config: Object, secret: CachedSecret) -> str:
+    """Return a string that changes whenever the ProviderConfig's spec or its Secret changes."""
+    uid = secret.partial.uid if secret.partial else ""
+    return f"{config.uid}/{config.generation}/{uid}/{secret.version or ''}"
+
+
+def _ready_status(config: Object, dependent: Key) -> ProviderConfigStatus:
+    """Return the status of a ProviderConfig. Raise unless it is Ready for its current generation."""
+    ready = next((each for each in get_conditions(config) if each.type == "Ready"), None)
+    # A deletion request increments the generation without changing the spec.
+    current = ready is not None and (ready.observed_generation == config.generation or config.deleting)
+    if ready is not None and current and ready.status == "True":
+        return ProviderConfigStatus.model_validate(config.status)
+    if ready is None or not current:
+        raise _unverified_error(config)
+    # Do not reveal the details to other namespaces.
+    detail = f"{ready.reason}: {ready.message}" if config.namespace == dependent.namespace else ready.reason
+    raise _not_ready_error(f"ProviderConfig {config.namespace}/{config.name} isn't ready: {detail}")
+
+
+def _unverified_error(config: Object, suffix: str = "") -> ReconcileError:
+    """Return the error for a ProviderConfig that the account controller has yet to verify."""
+    return _not_ready_error(
+        f"ProviderConfig {config.namespace}/{config.name} isn't verified yet{suffix}", suppress_event=True
+    )
+
+
+def _not_ready_error(message: str, *, suppress_event: bool = False) -> ReconcileError:
+    return ReconcileError(
+        Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True, suppress_event=suppress_event)
+    )

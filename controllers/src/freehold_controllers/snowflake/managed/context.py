@@ -1,0 +1,293 @@
+"""Inputs of a reconcile: the shared dependencies, the parsed resource and the cached reads."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Literal, Self
+
+from pydantic import ValidationError
+
+from freehold.api.common import ProviderReference
+from freehold.api.reasons import Reason
+from freehold.api.resource import ResourceType
+from freehold.base.locks import LocalLocks
+from freehold.base.text import truncate_middle
+from freehold.catalog import registry
+from freehold.catalog.resolve import ResourceGetter, format_validation_error, live_getter
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import Holder
+from freehold.claims.store import ClaimStore
+from freehold.kube.client import KubeClient
+from freehold.kube.events import EventRecorder
+from freehold.kube.informer import Reflector
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.kinds.registry import unsupported_fields
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.planner import state, validation
+from freehold.snowflake.planner.state import RECONCILE_NOW, Blocked
+from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.common.status import REFERENCES_RESOLVED
+from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
+
+
+@dataclass(frozen=True, slots=True)
+class ManagedResource:
+    """A resource of a Snowflake kind with its parsed spec.
+
+    Attributes:
+        object: The resource as read from the API server.
+        spec: While the resource is being deleted, this has only the fields of the kind's deletion spec.
+    """
+
+    object: Object
+    kind: Kind
+    spec: SnowflakeSpec
+
+    @classmethod
+    def parse(cls, resource: Object, kind: Kind) -> Self:
+        """Parse and validate a resource.
+
+        Raises:
+            ReconcileError: The spec is invalid or uses fields that this release does not support.
+        """
+        model: type[SnowflakeSpec] = kind.spec
+        manifest: Mapping[str, Any] = resource.spec
+        if resource.deleting:
+            # An invalid spec must not block deletion. Parse only the fields needed for it, or none if abandoned.
+            known = {field.alias or name for name, field in kind.ending.model_fields.items()}
+            used = () if state.is_abandoned(resource.annotations) else known & manifest.keys()
+            model, manifest = kind.ending, {key: manifest[key] for key in used}
+        try:
+            spec = model.model_validate(manifest)
+        except ValidationError as error:
+            raise ReconcileError(
+                Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}")
+            ) from error
+        if isinstance(spec, kind.spec):
+            unsupported = (f"spec.{name}: {reason}" for name, reason in unsupported_fields(spec))
+            if message := "; ".join([*unsupported, *validation.validate_spec(kind, spec)]):
+                raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, message))
+        return cls(resource, kind, spec)
+
+    @property
+    def key(self) -> Key:
+        return self.object.key
+
+    @property
+    def has_bindings(self) -> bool:
+        """True if the resource manages bindings. Its spec may then list other bindings than it has claimed."""
+        return self.kind.slots is not None
+
+    @property
+    def provider(self) -> tuple[str, str]:
+        """Namespace and name of the resource's ProviderConfig."""
+        reference = self.spec.provider_ref
+        return reference.namespace or self.object.namespace, reference.name
+
+    @property
+    def holder(self) -> Holder:
+        """The resource as a claim holder."""
+        resource = self.object
+        group = self.kind.resource.path.group
+        return Holder(
+            group=group, kind=self.kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid
+        )
+
+    @property
+    def tag(self) -> QueryTag:
+        """Query tag for the resource's statements."""
+        resource = self.object
+        return QueryTag(kind=self.kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+
+    @property
+    def abandoned(self) -> bool:
+        return state.is_abandoned(self.object.annotations)
+
+    @property
+    def force_destroy(self) -> bool:
+        return state.is_force_destroy(self.object.annotations)
+
+    @property
+    def force_new(self) -> str | None:
+        """Value of the force-new annotation, which requests that the object be recreated."""
+        return self.object.annotations.get(FORCE_NEW_ANNOTATION)
+
+
+def reconcile_request(resource: Object) -> str | None:
+    """Return the truncated reconcile-now annotation. Each new value triggers one deep observation."""
+    request = resource.annotations.get(RECONCILE_NOW)
+    return request and truncate_middle(request, _MAX_REQUEST_BYTES)
+
+
+_MAX_REQUEST_BYTES = 512
+
+
+def cross_namespace_provider(resource: Object) -> str | None:
+    """Return the resource's ProviderConfig as `<namespace>/<name>` if it is in another namespace, otherwise None."""
+    return None if provider_ref(resource)[0] == resource.namespace else provider_name(resource)
+
+
+def provider_ref(resource: Object) -> tuple[str, str]:
+    """Return the namespace and name of the resource's ProviderConfig."""
+    reference = ProviderReference.model_construct(**(resource.spec.get("providerRef") or {}))
+    return reference.namespace or resource.namespace, reference.name
+
+
+def provider_name(resource: Object) -> str:
+    """Return the resource's ProviderConfig as `<namespace>/<name>`, the form that the Snowflake client uses."""
+    return "/".join(provider_ref(resource))
+
+
+def parse_status(resource: Object) -> SnowflakeStatus:
+    """Parse the status of a resource. Return an empty status if it is invalid."""
+    try:
+        return SnowflakeStatus.model_validate(resource.status)
+    except ValidationError:
+        return SnowflakeStatus()
+
+
+@dataclass(frozen=True, slots=True)
+class Dependencies:
+    """Clients, caches and settings shared by all reconcilers of a controller.
+
+    Attributes:
+        namespace: Namespace of the installation.
+        manager: Field manager for all writes, `freehold-<domain>`.
+        reflectors: Informer caches of all enabled kinds, by kind.
+        allowed_privileged_roles: Privileged roles that the installation allows resources to use.
+        conflict_detail: How much a conflict message reveals about the owner.
+        require_active: Raises if another process may be working on the same objects.
+        read_only: If True, only statuses are written. Statements, claims and finalizers are not.
+        disabled: Names of the disabled kinds.
+        protect_secrets: If True, finalizers protect the credentials of ProviderConfigs.
+        field_exports: If True, FieldExports are enabled.
+        sql_policy: Restrictions on SQLStatements.
+        create_or_alter_unsupported: Pairs of account key and object type for which this process found that CREATE OR
+            ALTER is unsupported.
+        graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
+    """
+
+    kube: KubeClient
+    namespace: str
+    manager: str
+    store: ClaimStore
+    snowflake: SnowflakeClient
+    connector: Connector
+    secrets: SecretCache
+    recorder: EventRecorder
+    tracker: DependencyTracker
+    claim_index: ClaimIndex
+    reflectors: Mapping[str, Reflector]
+    in_flight: InFlightStatements
+    allowed_privileged_roles: frozenset[str]
+    conflict_detail: OwnerDetail
+    require_active: Callable[[], None]
+    read_only: bool = False
+    disabled: frozenset[str] = frozenset()
+    protect_secrets: bool = True
+    field_exports: bool = False
+    sql_policy: ScriptPolicy = field(default_factory=ScriptPolicy)
+    create_or_alter_unsupported: set[tuple[str, str]] = field(default_factory=set)
+    taken_names: NameTakenCache = field(default_factory=NameTakenCache)
+    graph_locks: LocalLocks = field(default_factory=LocalLocks)
+
+    @property
+    def now(self) -> datetime:
+        """The API server's current time."""
+        return self.kube.server_time
+
+    def getter_for(self, dependent: Key) -> ResourceGetter:
+        """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
+
+        The getter falls back to a live read on a cache miss. It raises `ReconcileError` for a disabled kind.
+        """
+        fallback = live_getter(self.kube)
+
+        async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
+            if path.kind in self.disabled:
+                message = registry.disabled_reference_message(path.kind, namespace, name)
+                raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED))
+            self.tracker.track(dependent, Key(path.kind, namespace, name))
+            cached = self.reflectors[path.kind].store.get((namespace, name))
+            return cached or await fallback(path, namespace, name)
+
+        return get
+
+    def external_client(
+        self, managed: ManagedResource, login: VerifiedLogin, target: Target, details: frozenset[str] = frozenset()
+    ) -> ExternalClient:
+        """Return a client for the resource's object, using its role. `details` names the detail queries to run."""
+        role_login = login.acting_as(managed.spec.use_role)
+        return ExternalClient(
+            self.snowflake,
+            role_login.settings,
+            role_login.role,
+            managed.kind,
+            target,
+            managed.tag,
+            details,
+            # The spec is used to redact errors from detail queries. It is complete whenever those are requested.
+            managed.spec if details else None,
+            require_active=self.require_active,
+            user=role_login.user,
+        )
+
+    def record_event(
+        self, resource: Object, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
+    ) -> None:
+        """Record an Event."""
+        self.recorder.record(resource, type_, reason, message)
+
+
+class StaleCache(Exception):
+    """A cached read was stale. Nothing was written, and the reconcile restarts with live reads."""
+
+
+class CachedRead:
+    """The resource and claims that one reconcile has read from the informer cache.
+
+    The cache is enough to find that nothing needs to change, as most resyncs do. It can lag by any amount, so the reads
+    are confirmed with the API server before any write.
+    """
+
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
+        self._unconfirmed: list[tuple[ResourceType, Object]] = []
+
+    @property
+    def confirmed(self) -> bool:
+        """True if no cached read still needs confirmation."""
+        return not self._unconfirmed
+
+    def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        """Return an object from the cache, or None, and remember it for `confirm`."""
+        obj = self._deps.reflectors[path.kind].store.get((namespace, name))
+        if obj is not None:
+            self._unconfirmed.append((path, obj))
+        return obj
+
+    async def confirm(self) -> None:
+        """Check the cached reads against the API server.
+
+        Raises:
+            StaleCache: An object has changed or was deleted.
+            ApiError: The API server did not respond.
+        """
+        get = live_getter(self._deps.kube)
+        for path, cached in self._unconfirmed:
+            current = await get(path, cached.namespace, cached.name)
+            if current is None or current.resource_version != cached.resource_version:
+                raise StaleCache(str(cached.key))
+        self._unconfirmed.clear()

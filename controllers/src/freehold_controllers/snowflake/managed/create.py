@@ -1,0 +1,173 @@
+"""Creation of Snowflake objects.
+
+A plain CREATE lets Snowflake decide races for a name. Each attempt is first recorded in the claim.
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+from datetime import timedelta
+from typing import Literal, TypeVar
+
+from freehold.api.reasons import Reason
+from freehold.claims.model import ClaimSpec
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import Step
+from freehold.snowflake.observer import observer
+from freehold.snowflake.observer.preflight import check_parents, missing_show_privilege
+from freehold.snowflake.planner import diff, hashes
+from freehold.snowflake.planner.state import Blocked, NameTaken, ObservedState, has_pending_create
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed.errors import ReconcileError, blocked_by_error, raise_if_blocked
+from freehold_controllers.snowflake.managed.external import ExternalClient
+
+V = TypeVar("V")
+
+_log = logging.getLogger(__name__)
+
+
+async def create(
+    client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec, *, window: timedelta, force_new: str | None = None
+) -> ObservedState:
+    """Try to create the object.
+
+    Args:
+        window: Time after the attempt is recorded during which it may still take effect.
+        force_new: Value of the resource's force-new annotation.
+
+    Returns:
+        The observed state. The claim has proof of ownership if the CREATE succeeded, but not if the name was taken.
+
+    Raises:
+        SnowflakeError: The CREATE failed for a reason other than a taken name, or its outcome is unknown. In the latter
+            case the attempt stays pending in the claim.
+        ReconcileError: A precondition such as the parent object is missing, or the created object is not ours.
+    """
+    previous_attempt = handle.spec.mark
+    # Build the statement first. A spec that cannot be rendered must not count as an attempt.
+    statement = diff.build_create(client.kind, client.target, spec)
+    if handle.spec.evidence is None:
+        raise_if_blocked(await check_parents(client, spec))
+        raise_if_blocked(await missing_show_privilege(client))
+    # Without a recorded attempt, an object created just before a crash would look foreign.
+    desired_hash = hashes.desired_value_hash(client.kind, spec)
+    await handle.begin_attempt(await client.now(), window, desired_hash)
+    if client.target.binding is not None and (observed := await client.observe("shallow")) is not None:
+        # Another user has set the binding since it was observed. GRANT would succeed anyway, so do not send it.
+        await handle.record_failed_attempt(previous_attempt)
+        return observed
+    try:
+        await client.execute(statement)
+    except SnowflakeError as error:
+        if not error.outcome_known:
+            raise
+        # Record the failure before observing, because any existing object is not from this attempt. A crash here leaves
+        # the attempt pending, but an older object cannot be mistaken for its result.
+        await handle.record_failed_attempt(previous_attempt)
+        if error.number not in NAME_TAKEN_NUMBERS:
+            error.remedy = _permission_hint(client, error) or error.remedy
+            if error.number in NOT_GRANTED_NUMBERS:
+                # Name the binding, because the resource may have others that were granted.
+                raise ReconcileError(
+                    replace(blocked_by_error(error, client.target), reason=Reason.GRANT_NOT_EXECUTED)
+                ) from error
+            raise
+        _log.info("%s: %s", client.target, error)
+        return await client.observe("deep") or NameTaken()
+    # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
+    # recorded attempt.
+    observed = await client.observe("shallow")
+    if observed is None and (binding_statements := client.kind.filling):
+        reason = Reason.GRANT_NOT_EXECUTED if binding_statements.granted else Reason.RECONCILE_ERROR
+        raise ReconcileError(Blocked(reason, f"{client.target} was accepted by Snowflake, and isn't shown"))
+    observed = await observer.with_owner(client, observed) if observed and observed.has_created_on else None
+    if observed is None or (client.target.binding is None and observed.owner != client.role):
+        raise ReconcileError(_owned_by_future_grant(client, observed))
+    # For a binding, record the value that was sent. Another user may have changed it before the observation.
+    await record_ownership(client, handle, "created", observed, force_new=force_new, value_hash=desired_hash)
+    await _run_post_create_steps(client, handle, spec)
+    return await client.observe_or_absence("deep", handle.spec.evidence)
+
+
+async def record_ownership(
+    client: ExternalClient,
+    handle: ClaimHandle,
+    origin: Literal["created", "adopted"],
+    observed: Observation,
+    *,
+    force_new: str | None = None,
+    value_hash: str | None = None,
+) -> None:
+    """Record proof of ownership with the client's role and provider. `value_hash` defaults to the observed value."""
+    value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
+    now, provider = await client.now(), client.settings.provider
+    await handle.record_ownership(
+        origin, observed, client.role, now, provider=provider, force_new=force_new, value_hash=value_hash
+    )
+
+
+async def with_ownership_details(client: ExternalClient, claim: ClaimSpec, state: V) -> V | Observation:
+    """Add the owner and adoption details to an observation if the claim has a pending create attempt.
+
+    They show whether the attempt created the object.
+    """
+    if not isinstance(state, Observation) or not has_pending_create(claim):
+        return state
+    kind, detailed = client.kind, None
+    if kind.adoptable(state) and kind.adoption_details.difference(state.details or ()):
+        detailed = await replace(client, details=client.details | kind.adoption_details).observe("deep")
+    return await observer.with_owner(client, detailed or state)
+
+
+def _permission_hint(client: ExternalClient, error: SnowflakeError) -> str:
+    """Return a hint for a permission error on a binding or on the parent of a new object, or an empty string."""
+    if error.error_class is not ErrorClass.PERMISSION:
+        return ""
+    if client.kind.filling and client.target.binding:
+        return client.kind.filling.refused(client.target.binding)
+    if f"operate on {client.kind.level.name.lower()} " not in error.message:
+        return ""
+    if role := client.kind.created_by:
+        return f"Only {role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
+    return f"Run {diff.build_create_grant(client.kind, client.target, client.role)}."
+
+
+async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> None:
+    """Run the kind's post-create steps.
+
+    They are not retried after a crash, because later they could affect objects that others have created.
+    """
+    for step in client.kind.after_create(client.target, spec) if client.kind.after_create else ():
+        try:
+            if await client.should_run(step):
+                await _run_step_with_claim(client, handle, step)
+        except SnowflakeError as error:
+            _log.warning("%s was left out after creation: %s", step.statement, error)
+
+
+async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step: Step) -> None:
+    """Run a step unless another resource has claimed its target since the object was created."""
+    if step.claims is None:
+        await client.run_step(step)
+    elif related := await handle.acquire_related(*step.claims):
+        await client.run_step(step)
+        # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
+        await related.release()
+    else:
+        _log.warning("%s was left out after creation: another resource claims what it acts on", step.statement)
+
+
+def _owned_by_future_grant(client: ExternalClient, observed: Observation | None) -> Blocked:
+    problem = (
+        f"belongs to role {observed.owner}" if observed and observed.owner else f"can't be seen by role {client.role}"
+    )
+    return Blocked(
+        Reason.OWNED_BY_OTHER,
+        f"{client.target} was created and {problem}: a future OWNERSHIP grant has taken it at birth, so that Freehold "
+        f"leaves it alone. Run GRANT OWNERSHIP ... TO ROLE {client.role}, or declare it under a "
+        "ProviderConfig of that role",
+    )

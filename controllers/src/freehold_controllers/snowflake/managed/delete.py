@@ -1,0 +1,216 @@
+"""Deletion of a resource: drop the objects it provably owns, release its claims and remove its finalizer.
+
+Deletion does not depend on references, the original permissions or the rest of the spec, because these may be gone.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from freehold.api.reasons import Reason
+from freehold.base.identity import Identity
+from freehold.catalog.resolve import resolves_to
+from freehold.claims.model import Claim, Holder
+from freehold.claims.rules import transfer_target
+from freehold.kube.objects import Key
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner.allowlists import AccessRequest
+from freehold.snowflake.planner.decide_deletion import also_revoked, check_children, decide_deletion
+from freehold.snowflake.planner.state import (
+    Blocked,
+    Drop,
+    Observe,
+    ReconcileInput,
+    RecordOwnership,
+    Release,
+    TransferClaim,
+    TransferTarget,
+)
+from freehold_controllers.common import finalizers
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed import drop, prepare, update
+from freehold_controllers.snowflake.managed.batch import run_all
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
+from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.read_only import (
+    read_only_claim_result,
+    read_only_finalizer_result,
+    read_only_result,
+)
+
+_MAX_DECISIONS = 4
+"""Maximum number of decisions for an object that keeps changing. The deletion is then retried later."""
+
+
+async def delete(deps: Dependencies, managed: ManagedResource) -> None:
+    """Drop the objects that the resource owns, then remove its finalizer.
+
+    Raises:
+        ReconcileError: An object cannot be dropped yet.
+    """
+    # Without the finalizer, either cleanup has finished or no statement was ever sent.
+    if finalizers.FINALIZER not in managed.object.finalizers:
+        if not deps.read_only:
+            await _release_unused_claims(deps, managed)
+        return
+    path = managed.kind.resource.path
+    # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
+    # when the resources return. An abandoned resource releases its claims in either case.
+    if managed.abandoned or not await drop.crd_terminating(deps, path):
+        held = await deps.store.list_by_holder(managed.holder)
+        ours = [each for each in held if each.spec.holder.is_same(managed.holder)]
+        await run_all([partial(revoke_stale, deps, managed, each) for each in ours])
+    if deps.read_only:
+        raise ReconcileError(read_only_finalizer_result())
+    # Remove the finalizer last, so that a failure above leads to a retry.
+    await finalizers.remove(deps.kube, path, managed.object, deps.manager)
+
+
+async def _release_unused_claims(deps: Dependencies, managed: ManagedResource) -> None:
+    """Release the claims that own no object, for a resource that only foreign finalizers keep alive."""
+    for claim in await deps.store.list_by_holder(managed.holder):
+        if claim.spec.holder.is_same(managed.holder) and not claim.spec.may_own_object:
+            await deps.store.delete(claim)
+
+
+async def revoke_stale(deps: Dependencies, managed: ManagedResource, claim: Claim) -> None:
+    """Drop, release or transfer one claim of a deleted resource, or of a binding that was removed from the spec.
+
+    Args:
+        claim: Must come from a live read.
+
+    Raises:
+        ReconcileError: The object or binding cannot be removed yet.
+        SnowflakeError: Snowflake returned an error or did not respond.
+    """
+    identity = claim.spec.identity.identity
+    handle = ClaimHandle(deps.store, claim)
+    inputs = ReconcileInput(
+        kind=managed.kind,
+        spec=managed.spec,
+        target=managed.kind.target_for(identity.name),
+        claim=claim.spec,
+        role="",
+        in_flight=drop.in_flight_statement(deps, claim.uid, claim.spec, managed),
+        transfer_target=await _find_transfer_target(deps, managed, identity),
+    )
+    inputs = await drop.apply_deletion_settings(deps, managed, inputs)
+    decision = decide_deletion(inputs, None)
+    if isinstance(decision, Observe):
+        # Wait for children before sending any statement, so that waiting does not tie up the login they need.
+        raise_if_blocked(check_children(inputs, drop.child_resources(deps, managed, identity)))
+        async with update.graph_lock(deps, managed.kind, identity):
+            decision = await _observe_and_drop(deps, managed, handle, inputs)
+    if deps.read_only and isinstance(decision, Release | TransferClaim):
+        raise_if_blocked(read_only_claim_result(inputs, decision))
+    elif isinstance(decision, Release):
+        if claim.spec.evidence and handle.spec.intent is None:
+            deps.record_event(managed.object, Reason.RELEASED, decision.message)
+        # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
+        await handle.release()
+    elif isinstance(decision, TransferClaim):
+        await _add_target_finalizer(deps, managed, decision.to)
+        # After a crash, the next reconcile finds that the claim has another holder.
+        await handle.transfer(decision.to)
+        deps.record_event(managed.object, Reason.HANDED_OVER, f"{inputs} stays in Snowflake: {decision.to} owns it now")
+    elif isinstance(decision, Blocked):
+        raise ReconcileError(decision)
+
+
+async def _find_transfer_target(
+    deps: Dependencies, managed: ManagedResource, identity: Identity
+) -> TransferTarget | None:
+    """Return the transfer target, or None if there is none. Reads are live, because a transfer cannot be undone."""
+    target = transfer_target(managed.holder, managed.object.annotations)
+    if target is None:
+        return None
+    deps.tracker.track(managed.key, Key(target.kind, target.namespace, target.name))
+    resource = await deps.store.get(managed.kind.resource.path, target.namespace, target.name)
+    if resource is None or resource.deleting:
+        return TransferTarget(target, ready=False)
+    ready = await resolves_to(resource, identity, deps.store.get)
+    return TransferTarget(target.model_copy(update={"uid": resource.uid}), ready=ready is True)
+
+
+async def _add_target_finalizer(deps: Dependencies, managed: ManagedResource, target: Holder) -> None:
+    """Add the finalizer to a transfer target. If deleted before its first reconcile, it would leak the object."""
+    path = managed.kind.resource.path
+    await finalizers.add(deps.kube, path, await deps.kube.get(path, target.name, target.namespace), deps.manager)
+
+
+async def _observe_and_drop(
+    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, inputs: ReconcileInput
+) -> Release | Blocked:
+    client = await _client_for_claim(deps, managed, handle)
+    if not deps.read_only:
+        await update.resume_suspended(client, handle)
+    inputs = replace(inputs, role=client.role)
+    state = await client.observe_ignoring_parent(handle.spec.evidence)
+    for _ in range(_MAX_DECISIONS):
+        state = await with_ownership_details(client, handle.spec, state)
+        match decide_deletion(replace(inputs, claim=handle.spec), state), state:
+            case ((RecordOwnership() | Drop()), Observation() as observed) if deps.read_only:
+                raise_if_blocked(await drop.find_drop_blocker(deps, managed, client, inputs))
+                statements = await drop.plan_drop(managed, client, observed)
+                return read_only_result(statements, await _revoke_side_effects(client, managed, observed))
+            case RecordOwnership(origin=origin), Observation() as observed:
+                # A DROP requires proof of ownership. Record it first, so that it survives a crash.
+                await record_ownership(client, handle, origin, observed)
+            case Drop(), Observation() as observed:
+                # Check for blockers first, so that a blocked drop leaves no intent.
+                raise_if_blocked(await drop.find_drop_blocker(deps, managed, client, inputs))
+                state = await drop.drop(deps, managed, handle, client, observed)
+            case ((Release() | Blocked() as result), _):
+                return result
+    return Blocked(Reason.DELETING, f"{inputs} keeps changing")
+
+
+async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource, observed: Observation) -> str:
+    """Describe the side effects of a REVOKE that the statement does not show."""
+    revokes = client.target.binding is not None and not client.kind.reverts_on_delete(managed.spec)
+    manages_grants = revokes and await client.has_account_privilege("MANAGE GRANTS")
+    return also_revoked(client.role, observed, manages_grants=manages_grants)
+
+
+async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> None:
+    """Check the allowlists, unless the drop uses the ProviderConfig and role that created or adopted the object.
+
+    The webhook does not validate a resource that is being deleted. Its providerRef could name any ProviderConfig, and
+    its spec could newly request that ownership revert to Freehold's role.
+    """
+    proof, role = handle.spec.evidence, managed.spec.use_role
+    reverts_on_delete = managed.kind.reverts_on_delete(managed.spec)
+    if proof and proof.provider == "/".join(managed.provider) and role in (None, proof.role) and not reverts_on_delete:
+        return
+    usage = AccessRequest(
+        managed.kind,
+        managed.object.namespace,
+        {},
+        (handle.spec.identity.identity.name,),
+        role,
+        reverts_on_delete=reverts_on_delete,
+    )
+    await prepare.check_permission(deps, managed.key, managed.spec, usage)
+
+
+async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> ExternalClient:
+    """Return a client for the claimed object. The current ProviderConfig must point to the claim's account."""
+    identity = handle.spec.identity
+    login = await deps.connector.login(managed.key, *managed.provider)
+    await _check_drop_permission(deps, managed, handle)
+    if login.account.key != identity.account.key:
+        raise ReconcileError(
+            Blocked(
+                Reason.ACCOUNT_CHANGED,
+                f"{identity.fqn} lives in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
+                f"{'/'.join(managed.provider)} leads to {login.account.name} ({login.account.key})",
+            )
+        )
+    details = frozenset(managed.kind.details) if managed.kind.spared else frozenset[str]()
+    # Do not use the spec to redact errors. It may be incomplete during deletion.
+    return replace(
+        deps.external_client(managed, login, managed.kind.target_for(identity.identity.name), details), spec=None
+    )

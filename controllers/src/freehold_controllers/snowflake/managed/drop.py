@@ -1,0 +1,365 @@
+"""Dropping of owned objects, for both deletion and recreation: blockers, the drop cap and the DROP itself.
+
+If a ProviderConfig has a drop cap, the time of each DROP is first written to its status by compare-and-set. The count
+is therefore shared by all controllers and survives restarts.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import AsyncIterator, Collection, Sequence
+from contextlib import asynccontextmanager, suppress
+from dataclasses import replace
+from datetime import datetime
+from typing import Literal
+
+from freehold.api.reasons import Reason
+from freehold.api.resource import ResourceType
+from freehold.base.identity import Identity
+from freehold.base.sql import Sql
+from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.kube.errors import Conflict, Forbidden, NotFound
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.observer import preflight
+from freehold.snowflake.observer.preflight import list_blocking_objects
+from freehold.snowflake.planner import decide_deletion, state
+from freehold.snowflake.planner.decide_deletion import (
+    blocked_in_use,
+    blocked_revoke_ineffective,
+    check_children,
+    check_drop_limit,
+    format_grantors,
+    hourly_drop_limit,
+    recent_drops,
+    retention_reason,
+)
+from freehold.snowflake.planner.state import Absence, Blocked, ReconcileInput
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed import status, update
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, parse_status
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+from freehold_controllers.snowflake.managed.external import ExternalClient
+
+_MAX_STATUS_WRITE_ATTEMPTS = 10
+"""Maximum number of tries to write a ProviderConfig's status when updates conflict."""
+
+
+def drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
+    """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
+    config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
+    return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
+
+
+async def reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
+    """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
+
+    Returns:
+        The recorded time, or None if no cap applies.
+
+    Raises:
+        ReconcileError: The cap is reached.
+        ApiError: A request to the API server failed.
+    """
+    namespace, name = managed.provider
+    if not managed.kind.holds_data:
+        return None
+    now = deps.now
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
+        try:
+            config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
+        except NotFound:
+            return None
+        if hourly_drop_limit(config) is None:
+            return None
+        if blocked := check_drop_limit(config, now):
+            raise ReconcileError(blocked)
+        try:
+            await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
+        except Conflict:
+            continue
+        return now
+    raise ReconcileError(Blocked(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True))
+
+
+async def cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
+    """Remove the entry that `reserve_drop` returned, after the DROP is known to have had no effect."""
+    if reserved_at is None:
+        return
+    namespace, name = managed.provider
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
+        config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
+        try:
+            await _write_recent_drops(
+                deps, config, [each for each in recent_drops(config, deps.now) if each != reserved_at]
+            )
+        except Conflict:
+            continue
+        return
+
+
+async def _write_recent_drops(deps: Dependencies, config: Object, drops: Sequence[datetime]) -> None:
+    # Keep at most as many entries as the cap, because a confirmation allows any number of drops.
+    kept = drops[len(drops) - min(len(drops), hourly_drop_limit(config) or 0) :]
+    body = {
+        "metadata": {"resourceVersion": config.resource_version},
+        "status": {"recentDrops": [each.isoformat().replace("+00:00", "Z") for each in kept] or None},
+    }
+    path, manager = PROVIDER_CONFIG.path, deps.manager
+    await deps.kube.patch(path, config.name, config.namespace, body, subresource="status", field_manager=manager)
+
+
+_log = logging.getLogger(__name__)
+
+_MAX_TRACKED_CHILDREN = 5
+"""Number of child resources to watch while they block a drop."""
+
+
+async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
+    """Return True if the kind's CRD is being deleted. Its resources are then deleted without dropping objects.
+
+    Raises:
+        ReconcileError: The CRD cannot be read.
+    """
+    name = path.crd_name
+    try:
+        return (await deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, name)).deleting
+    except (Forbidden, NotFound) as error:
+        message = (
+            f"it can't be told whether kind {path.kind} itself is being deleted, which is to spare all objects:"
+            f" {error.message}. Let Freehold read CustomResourceDefinition {name}"
+        )
+        raise ReconcileError(Blocked(Reason.DELETE_BLOCKED, message, retryable=True)) from error
+
+
+async def apply_deletion_settings(
+    deps: Dependencies, managed: ManagedResource, inputs: ReconcileInput
+) -> ReconcileInput:
+    """Apply the deletion settings of the resource and its ProviderConfig. The read is live, because a drop is final."""
+    deps.tracker.track(managed.key, Key(PROVIDER_CONFIG.kind, *managed.provider))
+    config = await deps.store.get(PROVIDER_CONFIG.path, *managed.provider)
+    return state.apply_annotations(inputs, managed.holder, managed.object.annotations, config)
+
+
+def in_flight_statement(
+    deps: Dependencies, uid: str, claim: ClaimSpec, managed: ManagedResource
+) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
+    """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
+    timeout = managed.kind.statement_limit
+    if claim.intent is not None and deps.in_flight.is_in_flight(uid, "DROP", timeout):
+        return "DROP"
+    attempt = claim.mark
+    if attempt is not None and attempt.since is not None and deps.in_flight.is_in_flight(uid, attempt.attempt, timeout):
+        return "CREATE"
+    uses_create_or_alter = claim.evidence is not None and (
+        managed.kind.needs_create_or_alter or managed.spec.management_policies.create_or_alter
+    )
+    return (
+        "CREATE OR ALTER"
+        if uses_create_or_alter and deps.in_flight.is_in_flight(uid, "CREATE OR ALTER", timeout)
+        else None
+    )
+
+
+def child_resources(deps: Dependencies, managed: ManagedResource, identity: Identity) -> list[str]:
+    """Describe the resources whose objects are inside this one, and watch the first few for deletion.
+
+    Raises:
+        ReconcileError: The caches of claims and resources have not synced.
+    """
+    for kind in (CLAIM.kind, *KINDS):
+        if kind not in deps.disabled and not deps.reflectors[kind].complete:
+            message = f"it isn't known yet what lies inside {identity.fqn}: resources of kind {kind} are still listed"
+            raise ReconcileError(Blocked(Reason.DELETING, message))
+    claims = [
+        (name, holder)
+        for name, holder in deps.claim_index.children_of(identity)
+        # Disabled kinds are not watched, so assume that the claim's holder exists.
+        if holder.kind in deps.disabled or (holder.namespace, holder.name) in deps.reflectors[holder.kind].store
+    ]
+    for name, key in claims[:_MAX_TRACKED_CHILDREN]:
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
+        deps.tracker.track(managed.key, key)
+    namespace = managed.object.namespace
+    return [
+        (str(key) if key.namespace == namespace else f"a {key.kind} in another namespace")
+        + (" (its kind is disabled: have it enabled, or the claim released)" if key.kind in deps.disabled else "")
+        for _, key in claims
+    ]
+
+
+async def find_drop_blocker(
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput
+) -> Blocked | None:
+    """Return the reason the object cannot be dropped now, or None."""
+    if blocked := _lockout_blocker(deps, client, inputs):
+        return blocked
+    # Check the cap before any query, because a resource that waits for it is retried often.
+    if blocked := drop_cap_blocker(deps, managed):
+        return blocked
+    return await preflight.find_drop_blocker(client, inputs, _tracked_fields(managed), force=managed.force_destroy)
+
+
+def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
+    if inputs.kind.locks_out is None or inputs.claim is None:
+        return None
+    account = inputs.claim.identity.account.key
+    configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
+    users = {each.status.get("user") for each in configs if (each.status.get("account") or {}).get("key") == account}
+    return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, {client.user, *users})
+
+
+async def check_droppable(
+    deps: Dependencies, managed: ManagedResource, identity: Identity, client: ExternalClient, inputs: ReconcileInput
+) -> None:
+    """Check that an object can be dropped for recreation. The blockers are the same as for deletion.
+
+    Raises:
+        ReconcileError: The drop is blocked.
+    """
+    if await crd_terminating(deps, managed.kind.resource.path):
+        blocked: Blocked | None = Blocked(
+            Reason.DELETE_BLOCKED, f"the definition of kind {managed.kind.name} is being deleted"
+        )
+    elif (
+        reason := retention_reason(annotated := await apply_deletion_settings(deps, managed, inputs))
+        or annotated.invalid_annotation
+    ):
+        blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} stays: {reason}")
+    else:
+        child_names = child_resources(deps, managed, identity)
+        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
+    if blocked is not None:
+        raise ReconcileError(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
+
+
+async def drop(
+    deps: Dependencies,
+    managed: ManagedResource,
+    handle: ClaimHandle,
+    client: ExternalClient,
+    observed: Observation,
+    statement: Literal["DROP", "RECREATE"] = "DROP",
+) -> Observation | Absence:
+    """Send a plain DROP and return the state observed afterward.
+
+    Args:
+        handle: The claim. Its proof of ownership must match `observed`.
+        observed: The object instance to drop.
+        statement: The intent to record. RECREATE if a CREATE of the same name follows.
+
+    Raises:
+        ReconcileError: The hourly drop cap is reached, or the statement had no effect.
+        SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
+    """
+    # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
+    reserved_at = await reserve_drop(deps, managed)
+    # After a crash, the intent shows that Freehold may have dropped the object.
+    await handle.record_intent(statement, observed.created_on)
+    # Observe again, because the checks and writes above took time.
+    current = await client.observe_ignoring_parent(handle.spec.evidence)
+    vetoed = client.kind.spared is not None and isinstance(current, Observation) and client.kind.spared(current)
+    if vetoed or not client.is_same_instance(current, observed):
+        await _cancel_drop(deps, managed, handle, reserved_at, current)
+        return current
+    # If the response is lost, the in-flight period starts no earlier than now.
+    deps.in_flight.begin(handle.uid, "DROP")
+    try:
+        for step in (await preflight.plan_detach(client, _tracked_fields(managed))).steps:
+            await client.run_step(step)
+        async with _prepared_for_drop(managed, client, handle):
+            with client.explain_owner_errors(observed):
+                await client.execute(
+                    preflight.build_delete_statement(client, managed.spec, observed, force=managed.force_destroy)
+                )
+    except SnowflakeError as error:
+        if not error.outcome_known:
+            raise
+        deps.in_flight.finish(handle.uid, "DROP")
+        # "Does not exist or not authorized" is ambiguous, so observe again.
+        missing = error.error_class is ErrorClass.MISSING
+        current = await client.observe_ignoring_parent(handle.spec.evidence) if missing else observed
+        await _cancel_drop(deps, managed, handle, reserved_at, current)
+        if client.is_same_instance(current, observed):
+            raise await explain_drop_error(client, error) from error
+        return current
+    deps.in_flight.finish(handle.uid, "DROP")
+    after = await client.observe_ignoring_parent(handle.spec.evidence)
+    if isinstance(after, Observation) and client.is_same_instance(after, observed):
+        # REVOKE succeeds without effect on privileges that another role granted.
+        await _cancel_drop(deps, managed, handle, reserved_at, after)
+        raise ReconcileError(blocked_revoke_ineffective(client.target, client.role, after))
+    outcome = (
+        f"returned to role {client.role}"
+        if client.kind.reverts_on_delete(managed.spec)
+        else f"dropped{format_grantors(observed)}"
+    )
+    deps.record_event(managed.object, Reason.DROPPED, f"{client.target} was {outcome}")
+    status.warn_dangling_references(deps, managed, client.target)
+    # Only the claim records objects that failed to resume, so resume them before it is released.
+    await update.resume_suspended(client, handle)
+    # The successful DROP proves that this object instance is gone.
+    return Absence.PROVED if isinstance(after, Absence) else after
+
+
+async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:
+    """Return the statements that would drop the object, in order."""
+    return await preflight.plan_drop(
+        client, managed.spec, observed, _tracked_fields(managed), force=managed.force_destroy
+    )
+
+
+def _tracked_fields(managed: ManagedResource) -> Collection[str]:
+    return parse_status(managed.object).tracked_parameters or {}
+
+
+@asynccontextmanager
+async def _prepared_for_drop(
+    managed: ManagedResource, client: ExternalClient, handle: ClaimHandle
+) -> AsyncIterator[None]:
+    """Prepare related objects for the DROP, and resume them afterward even if it fails."""
+    steps = await preflight.plan_suspension(client, managed.spec)
+    await handle.record_suspended(update.suspended_names(steps))
+    try:
+        for step in steps:
+            if not step.resumes:
+                await client.run_step(step)
+        yield
+    finally:
+        try:
+            await update.resume_suspended(client, handle)
+        except SnowflakeError as error:
+            # Do not mask the result of the DROP. The claim lets the next reconcile retry the resume.
+            _log.warning("not all runs again after a DROP: %s", error)
+
+
+async def explain_drop_error(client: ExternalClient, error: SnowflakeError) -> Exception:
+    """Return an error that names the objects blocking the DROP, or the original error if they are unknown."""
+    if error.error_class is not ErrorClass.CONFLICT:
+        return error
+    for blocker in (each for each in client.kind.content if each.enforced_by_snowflake):
+        # Fall back to the original error if the query fails, for example without a warehouse.
+        with suppress(SnowflakeError):
+            if dependents := await list_blocking_objects(client, blocker):
+                return ReconcileError(blocked_in_use(client.target, blocker, dependents))
+    return error
+
+
+async def _cancel_drop(
+    deps: Dependencies,
+    managed: ManagedResource,
+    handle: ClaimHandle,
+    reserved_at: datetime | None,
+    current: Observation | Absence,
+) -> None:
+    """Undo the bookkeeping for a DROP that had no effect."""
+    deps.in_flight.finish(handle.uid, "DROP")
+    await cancel_drop_reservation(deps, managed, reserved_at)
+    intent = handle.spec.intent
+    # Keep a RECREATE intent if the object was dropped externally, because it must still be created again.
+    if not (intent and intent.statement == "RECREATE" and isinstance(current, Absence)):
+        await handle.clear_intent()

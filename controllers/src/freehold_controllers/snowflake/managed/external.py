@@ -1,0 +1,272 @@
+"""Client for one Snowflake object, with tracking of in-flight statements and taken names."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import math
+import time
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Literal
+
+from freehold.api.reasons import Reason
+from freehold.base import context
+from freehold.base.sql import Sql
+from freehold.claims.model import CreateAttempt
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.steps import Step
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.state import Absence, Blocked
+from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+
+STEP_WAIT_TIMEOUT = timedelta(seconds=60)
+"""Maximum time to wait for a step's effect to appear in SHOW."""
+
+_POLL_INTERVAL_SECONDS = 1.0
+
+_log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class ExternalClient(Observer):
+    """Observes and changes one Snowflake object using the role that owns it.
+
+    Attributes:
+        require_active: Raises if another process may be working on the same object.
+        user: Exact name of the Snowflake user.
+    """
+
+    require_active: Callable[[], None] = field(kw_only=True)
+    user: str = field(default="", kw_only=True)
+
+    async def execute(self, statement: Sql) -> None:
+        """Execute a write statement."""
+        timeout = self.kind.statement_limit
+        await self.snowflake.execute(
+            self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active
+        )
+
+    @contextmanager
+    def explain_owner_errors(self, observed: Observation) -> Iterator[None]:
+        """Add the current owner to permission errors from statements that require OWNERSHIP."""
+        try:
+            yield
+        except SnowflakeError as error:
+            if error.error_class is ErrorClass.PERMISSION and observed.owner not in (None, self.role):
+                error.remedy = (
+                    f"{self.target} belongs to role {observed.owner} by now: grant that role to {self.role}, "
+                    "or have the ownership transferred back."
+                )
+            raise
+
+    def is_same_instance(self, state: Observation | Absence | None, observed: Observation) -> bool:
+        """Return True if `state` is the same object instance as `observed` and, for a binding, has the same value."""
+        if not isinstance(state, Observation) or state.created_on != observed.created_on:
+            return False
+        return hashes.observed_value_hash(self.kind, state) == hashes.observed_value_hash(self.kind, observed)
+
+    async def run_steps(self, steps: Sequence[Step], observed: Observation) -> None:
+        """Run the steps of a plan. After a failure, run only the steps that resume suspended objects.
+
+        Args:
+            observed: The object instance that the plan was made for. No statement is sent to any other instance.
+
+        Raises:
+            ReconcileError, SnowflakeError: The first failure.
+        """
+        failure: ReconcileError | SnowflakeError | None = None
+        sent = False
+        for step in steps:
+            if failure is not None and not step.resumes:
+                continue
+            try:
+                # Check before every step, because the observation may be minutes old.
+                await self._check_same_instance(observed, sent=sent)
+                if await self.should_run(step):
+                    sent = True
+                    await self.run_step(step)
+            except (ReconcileError, SnowflakeError) as error:
+                failure = failure or error
+        if failure is not None:
+            raise failure
+
+    async def _check_same_instance(self, observed: Observation, *, sent: bool) -> None:
+        current = await self.observe("shallow")
+        # Earlier steps may have changed a binding's value, so then compare only created_on.
+        same = (
+            current is not None and current.created_on == observed.created_on
+            if sent
+            else self.is_same_instance(current, observed)
+        )
+        if not same:
+            raise ReconcileError(
+                Blocked(Reason.RECONCILE_ERROR, f"{self.target} was replaced while it was worked on", retryable=True)
+            )
+
+    async def should_run(self, step: Step) -> bool:
+        """Return True if none of the step's guard queries returns a row."""
+        for query in step.only_if_empty:
+            if await self.query(query):
+                return False
+        return True
+
+    async def run_step(self, step: Step) -> None:
+        """Execute a step and wait for its effect.
+
+        Raises:
+            ReconcileError: The effect did not appear in time.
+            SnowflakeError: The statement failed or its outcome is unknown.
+        """
+        try:
+            await self.execute(step.statement)
+        except SnowflakeError as error:
+            ignored = step.ignored_error
+            if ignored is None or error.number != ignored.number or ignored.substring not in error.message:
+                raise
+            _log.info("%s: taken as done: %s", self.target, error)
+        if step.wait_for:
+            await self._wait_for_column(*step.wait_for)
+
+    async def _wait_for_column(self, column: str, value: str) -> None:
+        actual: object = None
+        with suppress(TimeoutError):
+            async with asyncio.timeout(STEP_WAIT_TIMEOUT.total_seconds()):
+                while True:
+                    observed = await self.observe("shallow")
+                    actual = observed and observed.row.get(column)
+                    if actual == value:
+                        return
+                    await asyncio.sleep(_POLL_INTERVAL_SECONDS)
+        raise ReconcileError(
+            Blocked(
+                Reason.RECONCILE_ERROR,
+                f"{self.target} shows {column} {actual} and not yet {value} after "
+                f"{STEP_WAIT_TIMEOUT.total_seconds():g} seconds: wait for what keeps it, for example a running query, or end it",
+            )
+        )
+
+
+MAX_TRANSIT_TIME = timedelta(seconds=5)
+"""Maximum time for a statement to reach Snowflake."""
+
+StatementId = int | Literal["DROP", "CREATE OR ALTER"]
+"""Identifies a statement of a claim: the number of a create attempt, the intended DROP, or a CREATE OR ALTER.
+
+CREATE OR ALTER is tracked because it can create a missing object. The claim does not record it, so each process assumes
+that its predecessor has sent one.
+"""
+
+
+@dataclass(slots=True)
+class _InFlightState:
+    """In-flight state of one claim.
+
+    Attributes:
+        epoch: Fencing epoch in which this state is valid. Another replica may have sent statements between epochs.
+        first_seen: Monotonic time at which each statement was first checked.
+        create_allowed: True once this process may send CREATE statements in this epoch.
+    """
+
+    epoch: int | None
+    first_seen: dict[StatementId, float] = field(default_factory=dict)
+    create_allowed: bool = False
+
+
+class InFlightStatements:
+    """Tracks statements whose response was lost and that may still be running in Snowflake.
+
+    A statement counts as sent when it is first checked, whichever process sent it. Claims are identified by uid.
+    `timeout` is the kind's own statement timeout, if it has one.
+    """
+
+    def __init__(self, statement_timeout: timedelta, clock: Callable[[], float] = time.monotonic) -> None:
+        self._statement_timeout = statement_timeout
+        self._clock = clock
+        self._by_claim: dict[str, _InFlightState] = {}
+
+    def create_window(self, timeout: timedelta | None = None) -> timedelta:
+        """Return how long after its attempt is recorded a CREATE may still take effect.
+
+        This includes queueing time, which the reconcile timeout limits.
+        """
+        return RECONCILE_TIMEOUT + self._max_duration(timeout)
+
+    def is_in_flight(self, claim_uid: str, statement_id: StatementId, timeout: timedelta | None = None) -> bool:
+        """Return True if a statement with an unknown outcome may still take effect."""
+        now = self._clock()
+        return (
+            now - self._state_for(claim_uid).first_seen.setdefault(statement_id, now)
+            < self._max_duration(timeout).total_seconds()
+        )
+
+    def may_create(
+        self, claim_uid: str, create_attempt: CreateAttempt | None, timeout: timedelta | None = None
+    ) -> bool:
+        """Return False while a CREATE sent by the shard's previous owner may still be running."""
+        state = self._state_for(claim_uid)
+        pending = (
+            create_attempt is not None
+            and create_attempt.since is not None
+            and self.is_in_flight(claim_uid, create_attempt.attempt, timeout)
+        )
+        state.create_allowed = state.create_allowed or state.epoch is None or not pending
+        return state.create_allowed
+
+    def _state_for(self, claim_uid: str) -> _InFlightState:
+        epoch = token.epoch if (token := context.current_fencing_token()) else None
+        state = self._by_claim.get(claim_uid)
+        if state is None or state.epoch != epoch:
+            state = self._by_claim[claim_uid] = _InFlightState(epoch)
+        return state
+
+    def _max_duration(self, timeout: timedelta | None) -> timedelta:
+        return max(self._statement_timeout, timeout or self._statement_timeout) + MAX_TRANSIT_TIME
+
+    def finish(self, claim_uid: str, statement_id: StatementId) -> None:
+        """Record that a statement has finished, even if the claim still lists it as pending."""
+        self._state_for(claim_uid).first_seen[statement_id] = -math.inf
+
+    def begin(self, claim_uid: str, statement_id: StatementId) -> None:
+        """Reset a statement that is about to be sent. It counts as sent at the next check."""
+        self._state_for(claim_uid).first_seen.pop(statement_id, None)
+
+    def forget(self, claim_uid: str) -> None:
+        """Discard the state of a deleted claim."""
+        self._by_claim.pop(claim_uid, None)
+
+
+NAME_TAKEN_TTL = timedelta(hours=6)
+"""Lifetime of a cache entry. Entries must expire, because no event signals that a name is free."""
+
+
+class NameTakenCache:
+    """Cache of "already exists" errors for objects that our role cannot see.
+
+    Only a CREATE can detect such an object, and each attempt costs two claim writes.
+    """
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._entries: dict[str, tuple[Hashable, float]] = {}
+
+    def add(self, claim_uid: str, request_key: Hashable) -> None:
+        """Record that CREATE reported the name as taken although SHOW returns no row.
+
+        Args:
+            request_key: Circumstances of the CREATE. The entry is valid only for an equal key.
+        """
+        now = self._clock()
+        self._entries = {each: entry for each, entry in self._entries.items() if now < entry[1]}
+        self._entries[claim_uid] = request_key, now + NAME_TAKEN_TTL.total_seconds()
+
+    def contains(self, claim_uid: str, request_key: Hashable) -> bool:
+        """Return True if an unexpired entry exists for this claim and request key."""
+        cached_key, expires_at = self._entries.get(claim_uid, (None, 0.0))
+        return cached_key == request_key and self._clock() < expires_at

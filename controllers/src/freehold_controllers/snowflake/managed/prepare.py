@@ -1,0 +1,272 @@
+"""Preparation of a reconcile: resolve names, references and Secrets, and check the ProviderConfig's allowlists."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from pydantic import ValidationError
+
+from freehold.api.common import Condition
+from freehold.api.reasons import OBJECT_LOST, Reason
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Identity
+from freehold.catalog.resolve import (
+    Provider,
+    Resolved,
+    ResourceGetter,
+    Unresolved,
+    cross_schema_reference,
+    resolve,
+    resolve_provider,
+)
+from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.snowflake.client.credentials import SecretValues
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.references import (
+    ResourceRef,
+    find_references,
+    find_secret_references,
+    with_resolved_names,
+    with_secret_values,
+)
+from freehold.snowflake.model.secrets import SecretInput, SecretKeyReference, build_secret_input
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import allowlists
+from freehold.snowflake.planner.state import Blocked, format_names
+from freehold.snowflake.planner.validation import validate_resolved_references
+from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+
+
+async def resolve_references(managed: ManagedResource, account: str, get: ResourceGetter) -> ManagedResource:
+    """Return the resource with the Snowflake name of each reference filled in. Self-references are allowed.
+
+    Args:
+        account: ORGANIZATION.ACCOUNT of the resource's object.
+
+    Raises:
+        ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another account
+            or schema, or has a name that is invalid for the field.
+    """
+    if problem := await cross_schema_reference(managed.kind, managed.object.namespace, managed.spec, get):
+        raise unresolved_error(problem)
+    names: dict[str, tuple[str, ...]] = {}
+    for ref in find_references(managed.spec, managed.object.namespace):
+        # A self-reference needs only the name. Waiting for its own readiness would deadlock.
+        is_self = _reference_key(ref) == managed.key
+        resource = managed.object if is_self else await _get_ready_dependency(managed.key, ref, account, get)
+        names[ref.field] = await _resolve_name_parts(resource, get)
+    if not names:
+        return managed
+    spec = with_resolved_names(managed.spec, names)
+    if errors := validate_resolved_references(managed.kind, spec):
+        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+    return replace(managed, spec=spec)
+
+
+def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
+    """Return the ReferencesResolved condition, or no update if the resource has no references."""
+    namespace = managed.object.namespace
+    dependencies = [f"{each.kind} {each.namespace}/{each.name}" for each in find_references(managed.spec, namespace)]
+    dependencies += [f"Secret {namespace}/{each.name}" for each in find_secret_references(managed.spec)]
+    if not dependencies:
+        return {}
+    names = format_names(tuple(dict.fromkeys(dependencies)))
+    return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"what it refers to is ready: {names}")}
+
+
+async def _resolve_name_parts(resource: Object, get: ResourceGetter) -> tuple[str, ...]:
+    """Return the exact name parts of a resource's object."""
+    kind = KINDS[resource.kind]
+    outcome = await resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec), get)
+    if isinstance(outcome, Unresolved):
+        raise unresolved_error(str(outcome))
+    return outcome.parts
+
+
+async def _get_ready_dependency(dependent: Key, ref: ResourceRef, account: str, get: ResourceGetter) -> Object:
+    resource = await _get_referenced(ref, get)
+    if resource is None:
+        raise unresolved_error(f"{ref} doesn't exist")
+    if ref.weak and resource.status.get("account") in (None, account):
+        return resource
+    if resource.deleting:
+        raise unresolved_error(f"{ref} is being deleted: delete this resource, too, or refer to another one")
+    ready = current_ready_condition(resource)
+    if ready is None or ready.status != "True":
+        if cycle := await _find_cycle(dependent, resource, get):
+            raise unresolved_error(
+                f"{ref} waits for this resource in turn ({' -> '.join(map(str, cycle))}): leave one of these "
+                "references out of its manifest until all are ready"
+            )
+        if ready is None:
+            raise unresolved_error(f"{ref} isn't reconciled yet", keeps_ready=True, suppress_event=True)
+        # In a chain of waiting resources, only the first records an Event.
+        waiting = ready.reason == Reason.DEPENDENCY_NOT_READY
+        # A stalled dependency blocks observation indefinitely, so this resource must not stay Ready.
+        stalled = any(each.type == STALLED and each.status == "True" for each in get_conditions(resource))
+        keeps_ready = not (waiting or stalled or ready.reason in OBJECT_LOST)
+        raise unresolved_error(f"{ref} isn't ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
+    if resource.status.get("account") != account:
+        # A name from another account would be mistaken for the object with that name in this account.
+        raise unresolved_error(f"{ref} lives in account {resource.status.get('account')}, not in {account}")
+    return resource
+
+
+async def _find_cycle(dependent: Key, first: Object, get: ResourceGetter) -> tuple[Key, ...]:
+    """Return the cycle of references from `dependent` through `first` and back, or an empty tuple."""
+    visited = {first.key}
+    stack: list[tuple[Object, tuple[Key, ...]]] = [(first, (dependent, first.key))]
+    while stack:
+        resource, path = stack.pop()
+        for ref in _blocking_references(resource):
+            key = _reference_key(ref)
+            if key == dependent:
+                return (*path, key)
+            if key not in visited and (referenced := await _get_referenced(ref, get)) is not None:
+                visited.add(key)
+                stack.append((referenced, (*path, key)))
+    return ()
+
+
+def _blocking_references(resource: Object) -> tuple[ResourceRef, ...]:
+    """Return the references that a resource may be waiting for. A Ready resource has none."""
+    ready = current_ready_condition(resource)
+    if ready is not None and ready.status == "True":
+        return ()
+    try:
+        spec = KINDS[resource.kind].spec.model_validate(resource.spec)
+        return tuple(each for each in find_references(spec, resource.namespace) if not each.weak)
+    except ValidationError:
+        return ()
+
+
+def current_ready_condition(resource: Object) -> Condition | None:
+    """Return the Ready condition if it applies to the resource's current generation, otherwise None."""
+    ready_conditions = (each for each in get_conditions(resource) if each.type == READY)
+    return next((each for each in ready_conditions if each.observed_generation == resource.generation), None)
+
+
+async def _get_referenced(ref: ResourceRef, get: ResourceGetter) -> Object | None:
+    return await get(KINDS[ref.kind].resource.path, ref.namespace, ref.name)
+
+
+def _reference_key(ref: ResourceRef) -> Key:
+    return Key(ref.kind, ref.namespace, ref.name)
+
+
+def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event: bool = False) -> ReconcileError:
+    """Return the error for an unresolved reference. The resource is enqueued when the dependency changes.
+
+    Args:
+        keeps_ready: The dependency still exists, so an object already created with it is unaffected.
+        suppress_event: The dependency is still becoming ready, so no Event is needed.
+    """
+    stop = Blocked(
+        Reason.DEPENDENCY_NOT_READY,
+        message,
+        keeps_ready=keeps_ready,
+        suppress_event=suppress_event,
+        condition=REFERENCES_RESOLVED,
+    )
+    return ReconcileError(stop)
+
+
+async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:
+    """Resolve the names of the resource's objects and check that its ProviderConfig allows them.
+
+    Raises:
+        ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
+    """
+    get = deps.getter_for(managed.key)
+    try:
+        outcome = await resolve(managed.kind, managed.object.namespace, managed.spec, get)
+    except InvalidName as error:
+        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, str(error))) from error
+    # Check permissions first, so that errors do not reveal whether a forbidden reference exists.
+    if outcome.provider is not None:
+        names = outcome.names if isinstance(outcome, Resolved) else ()
+        usage = allowlists.AccessRequest.from_spec(managed.kind, managed.object.namespace, {}, managed.spec, names)
+        await _check_allowlists(outcome.provider, deps, managed.key, usage)
+    if isinstance(outcome, Unresolved):
+        raise unresolved_error(str(outcome))
+    return outcome
+
+
+async def check_permission(
+    deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: allowlists.AccessRequest
+) -> None:
+    """Repeat the webhook's allowlist check. The webhook may be disabled, or the ProviderConfig may have changed.
+
+    Args:
+        dependent: The resource. It is enqueued when the result may change.
+        usage: The requested access. Namespace labels are filled in here if the ProviderConfig selects on them.
+
+    Raises:
+        ReconcileError: The request is denied, or the ProviderConfig does not exist.
+    """
+    provider = await resolve_provider(dependent.namespace, spec, deps.getter_for(dependent))
+    if isinstance(provider, Unresolved):
+        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True))
+    await _check_allowlists(provider, deps, dependent, usage)
+
+
+async def _check_allowlists(
+    provider: Provider, deps: Dependencies, dependent: Key, usage: allowlists.AccessRequest
+) -> None:
+    has_selector = provider.spec.allowed_namespace_selector is not None
+    if has_selector and (namespace := await deps.getter_for(dependent)(NAMESPACES, "", dependent.namespace)):
+        usage = replace(usage, labels=namespace.labels)
+    provider_key, allowed = (provider.namespace, provider.name), deps.allowed_privileged_roles
+    if denied := allowlists.check_access(provider.spec, provider_key, usage, allowed_privileged_roles=allowed):
+        raise ReconcileError(Blocked(Reason(denied.reason), denied.message))
+
+
+def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:
+    """Return the resolved identities after checking that they belong to the login's account.
+
+    Raises:
+        ReconcileError: The ProviderConfig has changed since the login.
+    """
+    provider = f"ProviderConfig {resolved.provider.namespace}/{resolved.provider.name}"
+    if not resolved.identities:
+        message = f"{provider} has no proven account any more"
+        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True))
+    (account,) = {each.account for each in resolved.identities}
+    if account != login.account.key:
+        message = f"{provider} leads to {account} now, the log-in to {login.account.key}"
+        raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message, retryable=True))
+    return resolved.identities
+
+
+async def resolve_secrets(managed: ManagedResource, secrets: SecretCache) -> ManagedResource:
+    """Return the resource with its Secret references replaced by values. It is enqueued when a Secret changes.
+
+    Raises:
+        ReconcileError: A Secret or key is missing or unusable. Values applied earlier stay in effect.
+        ApiError: The API server did not respond.
+    """
+    values = {each: await _read_secret_input(managed, secrets, each) for each in find_secret_references(managed.spec)}
+    if not values:
+        return managed
+    try:
+        return replace(managed, spec=with_secret_values(managed.spec, values))
+    except ValueError as error:
+        raise unresolved_error(str(error)) from None
+
+
+async def _read_secret_input(
+    managed: ManagedResource, secrets: SecretCache, reference: SecretKeyReference
+) -> SecretInput:
+    namespace = managed.object.namespace
+    try:
+        secret = await secrets.read(managed.key, namespace, reference.name)
+        text = SecretValues(namespace, secret.data).text(reference)
+    except ConfigurationError as error:
+        raise unresolved_error(str(error)) from None
+    return build_secret_input(reference, text, secret.partial.uid if secret.partial else "")

@@ -1,0 +1,132 @@
+"""ReadOnly mode, which plans the statements of a reconcile without writing claims or sending them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from prometheus_client import Gauge
+
+from freehold.api.reasons import Reason
+from freehold.base.sql import Sql
+from freehold.claims.model import OwnershipProof
+from freehold.kube.objects import Key
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.observer import grants
+from freehold.snowflake.observer.preflight import check_parents
+from freehold.snowflake.planner.simulate import plan_statements, simulate
+from freehold.snowflake.planner.state import (
+    Absence,
+    Blocked,
+    Create,
+    InSync,
+    ReconcileInput,
+    Recreate,
+    Release,
+    ReportDrift,
+    TransferClaim,
+    Update,
+)
+from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.snowflake.managed import drop
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.update import update_lockout_blocker
+
+_PLANNED_STATEMENTS = Gauge(
+    "freehold_planned_statements",
+    "Statements that mode ReadOnly keeps from being sent.",
+    ["kind", "verb"],
+    registry=REGISTRY,
+)
+
+
+async def dry_run(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    inputs: ReconcileInput,
+    state: Observation | Absence,
+) -> tuple[InSync | ReportDrift, Observation]:
+    """Simulate a reconcile, and return its result if it would write nothing.
+
+    Args:
+        inputs: Decision input with the resource's claim, or the claim it would acquire.
+        state: Result of a deep observation.
+
+    Raises:
+        ReconcileError: The reconcile would be blocked, or it would write. In the latter case the error carries the
+            plan.
+        SnowflakeError: A query for blockers failed.
+    """
+    simulated, decision = simulate(inputs, state)
+    drop_statements: Sequence[Sql] = ()
+    match decision, state:
+        case Blocked() as blocked, _:
+            raise ReconcileError(blocked)
+        case (InSync() | ReportDrift()) as result, Observation() if _ownership_proof(simulated) == _ownership_proof(
+            inputs
+        ):
+            return result, state
+        case Recreate(), _ if simulated.claim is not None:
+            await drop.check_droppable(deps, managed, simulated.claim.identity.identity, client, simulated)
+            drop_statements = await drop.plan_drop(managed, client, state) if isinstance(state, Observation) else ()
+        case Create(), _ if _ownership_proof(simulated) is None:
+            raise_if_blocked(await check_parents(client, managed.spec))
+        case Update() as update, _:
+            raise_if_blocked(update_lockout_blocker(client, update))
+    statements = plan_statements(
+        simulated, decision, state, force=managed.force_destroy, drop_statements=drop_statements
+    )
+    plan = await grants.with_suspension(client, managed.spec, statements)
+    raise ReconcileError(plan if isinstance(plan, Blocked) else read_only_result(plan))
+
+
+def _ownership_proof(inputs: ReconcileInput) -> OwnershipProof | None:
+    return inputs.claim.evidence if inputs.claim else None
+
+
+def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:
+    """Return the result of a reconcile that would have sent statements or recorded ownership.
+
+    Args:
+        side_effects: Message suffix that describes effects which the statements do not show.
+    """
+    detail = "what status.plan says isn't sent" if statements else "it isn't written whose the object is"
+    message = f"the controllers run in mode ReadOnly: {detail}{side_effects}"
+    return Blocked(Reason.READ_ONLY, message, keeps_ready=True, plan=tuple(each.redacted for each in statements))
+
+
+def read_only_claim_result(inputs: ReconcileInput, decision: Release | TransferClaim) -> Blocked | None:
+    """Return the result of a deletion that would release or transfer a claim, or None if the claim owns no object."""
+    if inputs.claim is None or not inputs.claim.may_own_object:
+        return None
+    if isinstance(decision, TransferClaim):
+        detail = f"{inputs} isn't handed over to {decision.to}"
+    else:
+        detail = f"the resource isn't let go ({decision.message})"
+    return Blocked(Reason.READ_ONLY, f"the controllers run in mode ReadOnly: {detail}")
+
+
+def read_only_finalizer_result() -> Blocked:
+    """Return the result of a deletion that would only remove the finalizer."""
+    return Blocked(
+        Reason.READ_ONLY, "the controllers run in mode ReadOnly: nothing is let go before they run in ReadWrite"
+    )
+
+
+class PlanMetrics:
+    """Exports the number of planned statements by kind and verb."""
+
+    def __init__(self) -> None:
+        self._verbs: dict[Key, Counter[str]] = {}
+
+    def set_plan(self, key: Key, plan: tuple[str, ...]) -> None:
+        """Replace the plan that is counted for a resource."""
+        after = Counter(statement.split(maxsplit=1)[0] for statement in plan)
+        before = self._verbs.pop(key, Counter())
+        for verb in before | after:
+            _PLANNED_STATEMENTS.labels(key.kind, verb).inc(after[verb] - before[verb])
+        if after:
+            self._verbs[key] = after

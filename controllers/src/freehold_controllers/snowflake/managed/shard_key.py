@@ -1,0 +1,67 @@
+"""Assignment of resources to shards. Resources covered by one SHOW share a shard, so one replica runs it.
+
+The shard depends only on immutable fields as written. The namespace stands in for the account, because `providerRef` is
+mutable, and references are not resolved. All replicas therefore agree regardless of their caches, and a resource never
+moves. If manifests spell one scope in several ways, each spelling may cost its own SHOW.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import cache
+
+from freehold.base import context
+from freehold.kube.objects import Object
+from freehold.kube.sharding import shard_for
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.property import Change, spec_fields
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.worker import default_shard
+
+_CONTAINER_FIELDS = "(database|schema)(Name|Ref)"
+"""Pattern for the fields that name an object's database or schema."""
+
+_BINDING_TARGET_FIELDS = "on[A-Z].*|(object|table|view|target)(Name|Ref)|future|all"
+"""Pattern for the fields that name a binding's target."""
+
+_SCOPE_FIELDS_BY_KIND: Mapping[str, str] = {
+    "AccountRoleAssignment": "role(Name|Ref)",
+    "DatabaseRoleAssignment": "databaseRole(Ref)?",
+    "GrantPrivilegesToShare": "share(Ref)?",
+}
+"""Patterns for the kinds whose bindings are listed by role or grantee."""
+
+
+def shard_key(resource: Object) -> int:
+    """Return the shard of a resource in a Snowflake domain."""
+    if resource.kind == PROVIDER_CONFIG.kind:
+        # The ProviderConfigs of a namespace share Secrets and a RoleBinding (see `CredentialProtector`).
+        return shard_for(resource.namespace)
+    if resource.kind not in KINDS:
+        return default_shard(resource.key)
+    if KINDS[resource.kind].surroundings:
+        # `graph_lock` is local to a process, so all tasks share one shard however they name their schema.
+        return shard_for(resource.kind)
+    scope = {name: resource.spec[name] for name in scope_fields(resource.kind) if name in resource.spec}
+    return shard_for(resource.namespace, scope or KINDS[resource.kind].object_class)
+
+
+@cache
+def scope_fields(kind: str) -> tuple[str, ...]:
+    """Return the spec fields that name a kind's scope. Account-level kinds have none."""
+    pattern = _SCOPE_FIELDS_BY_KIND.get(kind, _BINDING_TARGET_FIELDS if KINDS[kind].slots else _CONTAINER_FIELDS)
+    identity_fields = (each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY)
+    return tuple(name for name in identity_fields if re.fullmatch(pattern, name))
+
+
+def check_shard(resource: Object) -> None:
+    """Check that a freshly read resource belongs to the shard of the current reconcile.
+
+    Raises:
+        NotActive: The resource was recreated in another shard, and the cache does not show that yet.
+    """
+    token = context.current_fencing_token()
+    if token is not None and shard_key(resource) != token.partition:
+        raise NotActive(f"{resource.key} was deleted and applied anew, and lies in another partition now")

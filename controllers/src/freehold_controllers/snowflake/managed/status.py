@@ -1,0 +1,256 @@
+"""Status updates and Events for managed resources.
+
+The status is written only when it changes. Warnings about the effect of one resource on another are based on the cache
+and never block a reconcile.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Literal
+
+from prometheus_client import Counter
+
+from freehold.api.reasons import Reason
+from freehold.claims.model import Holder
+from freehold.kube.conditions import has_condition
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.state import Blocked, InSync, ReportDrift, Update, format_names
+from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.common import status
+from freehold_controllers.common.status import (
+    DRIFT_DETECTED,
+    OVERRIDDEN,
+    READY,
+    REFERENCES_RESOLVED,
+    SYNCED,
+    ConditionUpdate,
+    ConditionUpdates,
+)
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from freehold_controllers.snowflake.managed.context import (
+    CachedRead,
+    Dependencies,
+    ManagedResource,
+    parse_status,
+    reconcile_request,
+)
+
+_DRIFT_CORRECTIONS = Counter(
+    "freehold_drift_corrections", "Changes from outside that were taken back, by kind.", ["kind"], registry=REGISTRY
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectResult:
+    """Final state of one object or binding after a reconcile.
+
+    Attributes:
+        observed: The last observation.
+    """
+
+    target: Target
+    decision: InSync | ReportDrift
+    observed: Observation
+
+
+class StatusWriter:
+    """Writes the status and Events of one reconcile.
+
+    Attributes:
+        resource: The resource as last read or written.
+        name: Display name of the object. Empty until it is resolved.
+        references: Update of the ReferencesResolved condition.
+        drift: External changes by object or binding.
+        applied: Hash of each field that the spec sets.
+        applied_hash: Hash of `applied`. Empty until the references are resolved.
+    """
+
+    def __init__(self, deps: Dependencies, resource: Object, cached: CachedRead) -> None:
+        self._cached = cached
+        self._deps = deps
+        self._kind = KINDS[resource.key.kind]
+        # Create the series at 0, because Prometheus sees no increase in a series that starts at 1.
+        self._corrections = _DRIFT_CORRECTIONS.labels(self._kind.name)
+        self.resource = resource
+        self.name = ""
+        self.references: ConditionUpdates = {REFERENCES_RESOLVED: None}
+        self.drift: dict[Target, tuple[FieldDiff, ...]] = {}
+        self.applied: Mapping[str, str] = {}
+        self.applied_hash = ""
+        self._overridden: ConditionUpdates = {OVERRIDDEN: None}
+
+    def __str__(self) -> str:
+        return f"{self._kind.object_type.lower()} {self.name}".strip()
+
+    @property
+    def tracked(self) -> Mapping[str, str] | None:
+        """Value hashes of all fields that were ever sent, or None if unknown."""
+        return parse_status(self.resource).tracked_parameters
+
+    async def track_fields(self, changed: Collection[str]) -> None:
+        """Record the names of the fields about to be sent.
+
+        The hashes of changed fields are cleared, because after a crash it is unknown which value was applied.
+        """
+        before = self.tracked or {}
+        tracked = {**dict.fromkeys(self.applied, ""), **before, **dict.fromkeys(changed, "")}
+        if tracked != before:
+            await self._apply_status(parse_status(self.resource).model_copy(update={"tracked_parameters": tracked}))
+
+    async def report_blocked(self, blocked: Blocked) -> None:
+        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
+        updates = {**status.blocked_conditions(blocked, self.resource), **self._report_drift()}
+        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
+            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
+            self.record_event(
+                blocked.reason, message, type_="Normal" if blocked.reason is Reason.RECONCILE_PAUSED else "Warning"
+            )
+        await self._write_conditions(updates, {"plan": list(blocked.plan) or None})
+
+    async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:
+        """Set Ready and Synced to True and write the observed state of all objects and bindings."""
+        observe_only = spec.management_policies.observe_only
+        message = f"{self} exists" if observe_only else f"{self} is as declared"
+        uncorrected = {
+            result.target: result.decision.diffs for result in results if isinstance(result.decision, ReportDrift)
+        }
+        if uncorrected:
+            message = (
+                f"{self} is left as it is, though it differs from what is declared: see condition {DRIFT_DETECTED}"
+            )
+            self.drift |= uncorrected
+        updates: dict[str, ConditionUpdate | None] = {
+            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
+            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
+            **self._report_drift(),
+        }
+        fields: dict[str, object] = {
+            "fully_qualified_name": self.name,
+            "account": login.account.name,
+            "show_output": self._kind.status_columns(_merge_rows(result.observed.row for result in results)),
+            "plan": None,
+            "last_handled_reconcile_now": reconcile_request(self.resource),
+        }
+        for result in results:
+            if result.observed.parameters is not None:
+                fields["parameters"] = diff.unmanaged_values(self._kind, spec, result.observed) or None
+                fields["outputs"] = diff.read_outputs(self._kind, result.observed) or None
+        if not observe_only:
+            fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": self.applied}
+        await self._write_conditions(updates, fields)
+
+    def report_overriding_schemas(self, schemas: Sequence[str]) -> None:
+        """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
+
+        If this is not called, the condition keeps its value.
+        """
+        self._overridden = {}
+        if not schemas:
+            return
+        message = (
+            f"it has no effect in {format_names(schemas)}, whose own future grants on this type of object replace those of "
+            "the database: grant it there, too"
+        )
+        if not has_condition(self.resource, message, type=OVERRIDDEN):
+            self.record_event(Reason.SCHEMAS_NOT_COVERED, message, type_="Warning")
+        self._overridden = {OVERRIDDEN: ConditionUpdate("True", Reason.SCHEMAS_NOT_COVERED, message)}
+
+    def report_update(self, update: Update) -> None:
+        """Record Events for corrected drift and for applied spec changes."""
+        spec_changes = [each for each in update.diffs if each not in update.drift]
+        for reason, diffs in ((Reason.DRIFT_CORRECTED, update.drift), (Reason.UPDATED, spec_changes)):
+            if diffs:
+                self.record_event(reason, "; ".join(each.corrected_message for each in diffs))
+
+    def record_event(self, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+        """Record an Event on the resource, and count drift corrections."""
+        if reason is Reason.DRIFT_CORRECTED:
+            self._corrections.inc()
+        self._deps.record_event(self.resource, reason, message, type_=type_)
+
+    def _report_drift(self) -> dict[str, ConditionUpdate | None]:
+        """Return the DriftDetected condition if there is drift, and record an Event if the drift is new."""
+        drifted = [(target, each) for target, diffs in self.drift.items() for each in diffs]
+        if not drifted:
+            return {}
+        several = len(self.drift) > 1
+        message = "; ".join(
+            f"{target}: {each.message_with_remedy}" if several else each.message_with_remedy for target, each in drifted
+        )
+        if not has_condition(self.resource, message, type=DRIFT_DETECTED):
+            self.record_event(Reason.DRIFT_DETECTED, message, type_="Warning")
+        return {DRIFT_DETECTED: ConditionUpdate("True", Reason.DRIFT_DETECTED, message)}
+
+    async def _write_conditions(self, updates: ConditionUpdates, fields: Mapping[str, object]) -> None:
+        conditions = status.merge_conditions(
+            self.resource, {**self.references, **self._overridden, **updates}, self._deps.now
+        )
+        update = {"observed_generation": self.resource.generation, "conditions": conditions, **fields}
+        await self._apply_status(parse_status(self.resource).model_copy(update=update))
+
+    async def _apply_status(self, new: SnowflakeStatus) -> None:
+        if not self._cached.confirmed and status.is_unchanged(self.resource, new):
+            return
+        await self._cached.confirm()
+        path = self._kind.resource.path
+        self.resource = await status.write(self._deps.kube, path, self.resource, new, self._deps.manager)
+
+
+def _merge_rows(rows: Iterable[Row]) -> Row:
+    """Merge rows into one. A column whose values differ becomes a sorted, comma-separated list."""
+    columns: dict[str, dict[object, None]] = {}
+    for row in rows:
+        for name, value in row.items():
+            columns.setdefault(name, {})[value] = None
+    return {
+        name: ", ".join(sorted(map(str, values))) if len(values) > 1 else next(iter(values))
+        for name, values in columns.items()
+    }
+
+
+def warn_dangling_references(deps: Dependencies, managed: ManagedResource, dropped: Target) -> None:
+    """Record a warning Event on each cached resource that still references a dropped object."""
+    message = f"{dropped} was dropped, but this manifest names it: what needs it fails until you name another one"
+    for resource in _referencing_resources(deps, managed, dropped):
+        deps.record_event(resource, Reason.STILL_NAMED, message, type_="Warning")
+
+
+def _referencing_resources(deps: Dependencies, managed: ManagedResource, dropped: Target) -> Iterator[Object]:
+    account = managed.object.status.get("account")
+    for kind in KINDS.values():
+        referenced_names = kind.needs.get(managed.kind.name)
+        if referenced_names is None or kind.name in deps.disabled:
+            continue
+        for resource in deps.reflectors[kind.name].store.values():
+            # Skip invalid specs, which their own reconcile reports.
+            with suppress(ValueError):
+                active_in_account = not resource.deleting and resource.status.get("account") == account
+                if active_in_account and dropped.parts in referenced_names(kind.spec.model_validate(resource.spec)):
+                    yield resource
+
+
+def warn_owner_mismatch(deps: Dependencies, managed: ManagedResource, description: str, holder: Holder) -> None:
+    """Record a warning Event if ownership is transferred to a role other than the one that manages the object.
+
+    Args:
+        managed: The resource that transfers ownership.
+        description: Names the object and its resource in the message.
+        holder: The resource that manages the object.
+    """
+    reflector = deps.reflectors.get(holder.kind)
+    resource = reflector.store.get((holder.namespace, holder.name)) if reflector else None
+    role = resource.spec.get("useRole") if resource else None
+    if role and role not in managed.kind.recipients(managed.spec):
+        message = (
+            f"{description}, whose useRole isn't the new owner: name the same role, or grant the new owner to that one"
+        )
+        deps.record_event(managed.object, Reason.OWNERS_DISAGREE, message, type_="Warning")

@@ -1,0 +1,188 @@
+"""Updates of owned objects by ALTER, or by CREATE OR ALTER if it is requested and the account supports it.
+
+Objects that must be suspended for a change are first recorded in the claim, so they are resumed even if the change
+fails.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+import re
+from collections.abc import AsyncIterator, Iterable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
+
+from freehold.api.reasons import Reason
+from freehold.base.identifiers import split
+from freehold.base.identity import Identity, digest
+from freehold.snowflake.client.credentials import KeyPair
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import Step
+from freehold.snowflake.observer import grants
+from freehold.snowflake.planner import decide_deletion, statements
+from freehold.snowflake.planner.simulate import create_or_alter_statement
+from freehold.snowflake.planner.state import Absence, Blocked, Update
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed.external import ExternalClient
+
+_log = logging.getLogger(__name__)
+
+
+def graph_lock(deps: Dependencies, kind: Kind, identity: Identity) -> AbstractAsyncContextManager[object]:
+    """Return a lock that serializes reconciles of the tasks in one schema. Other kinds are not locked.
+
+    Without it, one reconcile could mistake a root task that another has suspended for the desired state, or resume it
+    too early. The lock covers the whole schema, because a task's graph is known only after observing it.
+    """
+    if not kind.surroundings:
+        return nullcontext()
+    return deps.graph_locks.lock(digest(json.dumps([identity.account, *identity.parts[:-1]])), lambda _annotation: None)
+
+
+def suspended_names(steps: Iterable[Step]) -> tuple[str, ...]:
+    """Return the quoted names of the objects that the steps suspend, in the order they are resumed."""
+    return tuple(step.resumes.name.text for step in steps if step.resumes)
+
+
+async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
+    """Resume the objects that the claim lists as suspended, including those left by a crash or a failed reconcile.
+
+    Raises:
+        SnowflakeError: An object cannot be resumed. The claim still lists it.
+    """
+    if not handle.spec.suspended:
+        return
+    transferred = grants.transferred_object_observer(client)
+    kind = (transferred or client).kind
+    if kind.resume is None:
+        return
+    # The new owner may already have resumed an object that our role cannot resume.
+    for name in () if await grants.find_running_object(client) else handle.spec.suspended:
+        try:
+            await client.execute(kind.resume(kind.target(split(name))))
+        except SnowflakeError as error:
+            # A transferred object may still exist although our role can no longer see it.
+            if transferred and await transferred.observe_ignoring_parent() is not Absence.PROVED:
+                error.remedy = (
+                    f"{transferred.target} was suspended for its transfer, and still is: to resume it, role {client.role} "
+                    "needs OPERATE on it or its owner's role, and the owner all that it runs with."
+                )
+                raise
+            if error.error_class is not ErrorClass.MISSING:
+                raise
+            # The object was dropped in the meantime, so there is nothing to resume.
+            _log.warning("%s was not resumed: %s", name, error)
+    await handle.record_suspended(())
+
+
+@asynccontextmanager
+async def suspended_for_transfer(
+    client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec
+) -> AsyncIterator[None]:
+    """Suspend a running object while its ownership is transferred. Does nothing for other updates.
+
+    Raises:
+        ReconcileError: The new owner could not run the object, or the object cannot be transferred on its own.
+        SnowflakeError: The object cannot be suspended or resumed.
+    """
+    running = await grants.plan_transfer(client, spec)
+    if running is None:
+        yield
+        return
+    if isinstance(running, Blocked):
+        raise ReconcileError(running)
+    await handle.record_suspended((running.target.name.text,))
+    try:
+        await client.execute(running.suspend)
+        yield
+    except (ReconcileError, SnowflakeError) as error:
+        # An in-flight statement could suspend the object again. In that case the next reconcile resumes it.
+        if isinstance(error, ReconcileError) or error.outcome_known:
+            await resume_suspended(client, handle)
+        raise
+    await resume_suspended(client, handle)
+
+
+_UNSUPPORTED_ERROR_CLASSES = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
+
+
+def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, decision: Update) -> bool:
+    """Return True if the error shows that the account does not support CREATE OR ALTER for the object type.
+
+    A redefinition can also fail because of one clause. The message then names that clause after the object type, and
+    the error does not apply to other objects.
+    """
+    pattern = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
+    return error.error_class in _UNSUPPORTED_ERROR_CLASSES and (
+        not statements.requires_create_or_alter(decision.diffs)
+        or re.search(pattern, error.message, re.IGNORECASE) is not None
+    )
+
+
+def update_lockout_blocker(client: ExternalClient, decision: Update) -> Blocked | None:
+    """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
+    credential = client.settings.credential
+    fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
+    return decide_deletion.check_update_lockout(client.kind, client.target, decision.diffs, client.user, fingerprint)
+
+
+async def update(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    observed: Observation,
+    decision: Update,
+) -> None:
+    """Send the statements that bring an object in line with its spec.
+
+    If the object is dropped just before a CREATE OR ALTER, the statement creates a new instance. Freehold treats that
+    instance as foreign and never alters or drops it.
+
+    Args:
+        observed: The observation that the decision was based on.
+
+    Raises:
+        ReconcileError: The update is blocked, or the object was replaced in the meantime.
+        SnowflakeError: A statement failed or its outcome is unknown.
+    """
+    kind, spec = managed.kind, managed.spec
+    raise_if_blocked(update_lockout_blocker(client, decision))
+    account = handle.spec.identity.account.key
+    steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
+    statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
+    if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
+        # If the response is lost, the in-flight period starts no earlier than now.
+        deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
+        try:
+            with client.explain_owner_errors(observed):
+                await client.run_steps((Step(statement),), observed)
+        except (ReconcileError, SnowflakeError) as error:
+            outcome_known = isinstance(error, ReconcileError) or error.outcome_known
+            if outcome_known:
+                deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(
+                error, kind.object_type, decision
+            ):
+                raise
+            deps.create_or_alter_unsupported.add((account, kind.object_type))
+            if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
+                # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
+                # reports what is needed.
+                message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
+                raise ReconcileError(Blocked(Reason.RECONCILE_ERROR, message, retryable=True)) from error
+        else:
+            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            return
+    already_suspended = handle.spec.suspended or ()
+    await handle.record_suspended((*already_suspended, *suspended_names(steps)))
+    with client.explain_owner_errors(observed):
+        await client.run_steps(steps, observed)
+    # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
+    await handle.record_suspended(already_suspended)

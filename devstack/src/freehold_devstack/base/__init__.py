@@ -1,0 +1,1 @@
+"""Errors, processes, ports, the cache and prerequisite checks."""

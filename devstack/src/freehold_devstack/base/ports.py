@@ -1,0 +1,73 @@
+"""Allocation of free TCP ports."""
+
+import atexit
+import os
+import re
+import socket
+from collections.abc import Iterable
+from secrets import randbelow
+
+from freehold_devstack.base.errors import StartError
+
+VARIABLE = "DEVSTACK_PORTS"
+"""Environment variable with the range of ports to use, as FIRST-LAST."""
+
+DEFAULT_RANGE = "20000-31999"
+"""Below the kernel's ephemeral port range."""
+
+MIN_RANGE_SIZE = 50
+"""Minimum size of the range. The demo uses about 20 ports."""
+
+_RESERVED: dict[int, socket.socket] = {}
+"""Sockets that are bound to the allocated ports."""
+
+
+def free_ports(count: int) -> list[int]:
+    """Reserve distinct free ports until this process exits or releases them.
+
+    The ports stay bound, so other callers skip them. A server that sets SO_REUSEADDR can still listen on them.
+
+    Raises:
+        StartError: The range is malformed, or too many of its ports are in use.
+    """
+    ports, reserved = _port_range(), list[int]()
+    offset = randbelow(len(ports))
+    for index in range(len(ports)):
+        if len(reserved) == count:
+            break
+        candidate = socket.socket()
+        try:
+            candidate.bind(("", ports[(offset + index) % len(ports)]))
+        except OSError:
+            candidate.close()
+            continue
+        candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.append(candidate.getsockname()[1])
+        _RESERVED[reserved[-1]] = candidate
+    if len(reserved) < count:
+        release(reserved)
+        raise StartError(
+            f"{count} free ports are needed from {ports[0]} to {ports[-1]}, and all but {len(reserved)} are in use",
+            f"stop the programs that use them, or set {VARIABLE} to another range",
+        )
+    return reserved
+
+
+def release(ports: Iterable[int]) -> None:
+    """Release ports that `free_ports` has reserved."""
+    for port in ports:
+        _RESERVED.pop(port).close()
+
+
+atexit.register(lambda: release(list(_RESERVED)))
+
+
+def _port_range() -> range:
+    text = os.environ.get(VARIABLE) or DEFAULT_RANGE
+    bounds = re.fullmatch(r"(\d+)-(\d+)", text)
+    if bounds is None or not 0 < int(bounds[1]) <= int(bounds[2]) < 2**16:
+        raise StartError(f"{VARIABLE}={text} is not a range of ports", f"write it as in {VARIABLE}={DEFAULT_RANGE}")
+    ports = range(int(bounds[1]), int(bounds[2]) + 1)
+    if len(ports) < MIN_RANGE_SIZE:
+        raise StartError(f"{VARIABLE}={text} has too few ports", f"choose a range of at least {MIN_RANGE_SIZE}")
+    return ports

@@ -1,0 +1,1 @@
+"""Installation of programs from conda-forge and builds from Go sources."""

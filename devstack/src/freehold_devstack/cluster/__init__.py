@@ -1,0 +1,1 @@
+"""Local Kubernetes control planes and clusters, their images and add-ons."""

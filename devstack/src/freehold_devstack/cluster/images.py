@@ -1,0 +1,316 @@
+"""Builds container images with buildah: the project's Dockerfile, and the other images that nodes need."""
+
+import os
+import platform
+import re
+import shutil
+import subprocess
+import tempfile
+import tomllib
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from freehold_devstack.base import cache, prerequisites, progress
+from freehold_devstack.base.errors import BuildError
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.base.processes import DIE_WITH_PARENT
+from freehold_devstack.build.programs import Binaries
+from freehold_devstack.cluster.node import PAUSE_IMAGE
+
+BASE_REPOSITORY = "localhost/freehold/base"
+BASE_RELEASE = "trixie"
+BASE_PACKAGES = ("python3", "python3-venv", "ca-certificates")
+"""On Debian, the Dockerfile's base image is replaced by one with these packages, so no registry is needed."""
+
+TARGETS = ("webhook", "controllers")
+"""The images of a production installation."""
+
+EMULATOR = "emulator"
+"""The image of the chart's `emulator.enabled`; built only on request."""
+
+INPUTS = ("Dockerfile", ".dockerignore", "requirements.lock", "release/install.sh", "release/sbom.py")
+"""Files of the repository that every image depends on."""
+
+SOURCES = {
+    "webhook": ("shared", "webhook"),
+    "controllers": ("shared", "controllers"),
+    EMULATOR: (
+        "devstack/pyproject.toml",
+        *(f"devstack/src/freehold_devstack/{name}" for name in ("__init__.py", "pki.py", "snowflake")),
+    ),
+}
+"""Additional files and folders that each image depends on."""
+
+MAX_CACHED_ARCHIVES = 4
+"""Archives kept in the cache per target. Other checkouts and the upgrade test's old release need their own."""
+
+CERTIFICATES = "/etc/ssl/certs"
+"""The machine's CA certificates. Builds mount them, in case the package index is behind a TLS proxy."""
+
+APT_SOURCES = (Path("/etc/apt/sources.list.d/debian.sources"), Path("/etc/apt/sources.list"))
+
+IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+PRIVATE_MOUNTS = (*DIE_WITH_PARENT, "unshare", "--mount", "--")
+"""Prefix for commands that mount. Neither they nor their mounts outlive this process, even if it is killed."""
+
+
+@dataclass(frozen=True)
+class Image:
+    """An image in a docker-archive tar.
+
+    Attributes:
+        reference: Repository and tag.
+    """
+
+    reference: str
+    archive: Path
+
+
+@dataclass(frozen=True)
+class Recipe:
+    """Definition of an image that is built from Debian packages.
+
+    Attributes:
+        packages: Installed on top of a minimal system.
+        command: Default command.
+        path: Value of PATH.
+        options: Extra options for mmdebstrap, such as hooks.
+    """
+
+    packages: tuple[str, ...]
+    command: str
+    path: str = IMAGE_PATH
+    options: tuple[str, ...] = ()
+
+
+def project_images(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
+    """Return the images `freehold/TARGET:VERSION` of the Dockerfile, rebuilding those whose inputs have changed.
+
+    Args:
+        targets: Stages of the Dockerfile.
+        tag: Replaces the version. It is also set as a label, so each tag is a distinct image with the same layers.
+
+    Raises:
+        MissingPrerequisiteError: The user is not root, or the machine lacks a prerequisite.
+        BuildError: A build failed.
+    """
+    prerequisites.ensure(Tier.CLUSTER)
+    version = tomllib.loads((repository / "shared/pyproject.toml").read_text())["project"]["version"]
+    label = f"org.opencontainers.image.version={tag}" if tag else ""
+    return [_ensure_target(repository, target, f"freehold/{target}:{tag or version}", label) for target in targets]
+
+
+def build(repository: Path, target: str, image: Image, *options: str, label: str = "") -> None:
+    """Build a stage of the Dockerfile into the image's archive. `options` are passed to buildah.
+
+    A label (`KEY=VALUE`) is added after the build, because buildah 1.28 ignores `--label` if the last step is cached.
+
+    Raises:
+        BuildError: The build failed.
+    """
+    file = repository / "Dockerfile"
+    base, build_args = _base_image(file.read_text()), _build_args(file.read_text())
+    with progress.task(f"image {image.reference}") as show, cache.locked("images"):
+        show(f"base image {base}")
+        _ensure_in_storage(base, Recipe(BASE_PACKAGES, "python3"))
+        show("building")
+        _buildah(
+            *("bud", "--layers", "--pull-never", "--network", "host", "--timestamp", "0", *options),
+            *("--volume", f"{CERTIFICATES}:{CERTIFICATES}:ro"),
+            *(part for build_arg in (f"BASE={base}", *build_args) for part in ("--build-arg", build_arg)),
+            *("--target", target, "--tag", image.reference, "--file", str(file), str(repository)),
+        )
+        if label:
+            container = _buildah("from", "--pull-never", image.reference)
+            _buildah("config", "--label", label, container)
+            _buildah("commit", "--rm", "--timestamp", "0", container, image.reference)
+        show("writing the archive")
+        _export(image)
+
+
+def pause_image(binaries: Binaries, reference: str = PAUSE_IMAGE) -> Image:
+    """Return the pause image, which holds a pod's namespaces open.
+
+    Raises:
+        BuildError: buildah failed.
+    """
+    return from_program(reference, binaries.pause, "/pause")
+
+
+def from_program(reference: str, program: Path, path: str, *links: str) -> Image:
+    """Return an image whose entrypoint is a single statically linked program.
+
+    Args:
+        reference: Repository and tag.
+        path: Location of the program in the image.
+        links: Symbolic links to the program.
+
+    Raises:
+        BuildError: buildah failed.
+    """
+
+    def create() -> None:
+        with tempfile.TemporaryDirectory(dir=_folder()) as root:
+            file = Path(root + path)
+            file.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(program, file)
+            for each in (file, file.parent):  # pods run as any user, so override the umask
+                each.chmod(0o755)
+            for link in links:
+                Path(root + link).symlink_to(path)
+            _commit(reference, Path(root), "--entrypoint", f'["{path}"]')
+
+    return _build_once(reference, (program, path, *links), create)
+
+
+def from_packages(reference: str, recipe: Recipe) -> Image:
+    """Return a substitute for a public image, built from Debian packages. Without Debian, pull the public image.
+
+    Raises:
+        BuildError: The build or the pull failed.
+    """
+
+    def create() -> None:
+        substitute = f"localhost/devstack/{cache.key(BASE_RELEASE, repr(recipe))}:1"
+        source = substitute if _debian_sources() else reference
+        _ensure_in_storage(source, recipe)
+        _buildah("tag", source, reference)
+
+    return _build_once(reference, (BASE_RELEASE, repr(recipe)), create)
+
+
+def _build_once(reference: str, inputs: Sequence[str | Path], create: Callable[[], None]) -> Image:
+    name = reference.rpartition("/")[2].partition(":")[0]
+    image = Image(reference, _folder() / f"{name}-{cache.key(reference, *inputs)}.tar")
+    if not image.archive.exists():
+        with progress.task(f"image {reference}"), cache.locked("images"):
+            create()
+            _export(image)
+    return image
+
+
+def _ensure_target(repository: Path, target: str, reference: str, label: str) -> Image:
+    dockerfile = (repository / "Dockerfile").read_text()
+    inputs = [path for name in (*INPUTS, *SOURCES[target]) if (path := repository / name).exists()]
+    key = cache.key(reference + label, _base_image(dockerfile), *_build_args(dockerfile), *inputs)
+    image = Image(reference, _folder() / f"{target}-{key}.tar")
+    if not image.archive.exists():
+        build(repository, target, image, label=label)
+    image.archive.touch()
+    _prune_archives(target)
+    return image
+
+
+def _build_args(dockerfile: str) -> list[str]:
+    """Return the environment variables (package index, certificates) that the Dockerfile declares as ARG."""
+    names = sorted(set(re.findall(r"^ARG (\w+)$", dockerfile, re.MULTILINE)))
+    return [f"{name}={os.environ[name]}" for name in names if name in os.environ]
+
+
+def _base_image(dockerfile: str) -> str:
+    """Return the base image of all stages: a local one on Debian, otherwise the Dockerfile's default."""
+    match = re.search(r"^ARG BASE=(\S+)$", dockerfile, re.MULTILINE)
+    if match is None:
+        raise BuildError("the Dockerfile has no `ARG BASE=IMAGE`", "name there the image that all stages begin with")
+    local_base = f"{BASE_REPOSITORY}:{cache.key(BASE_RELEASE, *BASE_PACKAGES, IMAGE_PATH)}"
+    return match[1] if _debian_sources() is None else local_base
+
+
+def _ensure_in_storage(base: str, recipe: Recipe) -> None:
+    if _buildah("images", "--quiet", "--filter", f"reference={base}"):
+        return
+    if sources := _debian_sources():
+        _bootstrap(base, recipe, sources)
+    else:
+        _pull(base)
+
+
+def _pull(base: str) -> None:
+    try:
+        _buildah("pull", base)
+    except BuildError as error:
+        raise BuildError(
+            f"{base} could not be pulled, and is made here only on Debian, of the packages that apt knows:\n{error}",
+            f"see that its registry can be reached; or save it elsewhere and load it here: {' '.join(_buildah_command())} "
+            f"pull docker-archive:FILE",
+        ) from error
+
+
+def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
+    with tempfile.TemporaryDirectory(dir=_folder()) as scratch:
+        archive, release_sources = Path(scratch) / "root.tar", Path(scratch) / sources.name
+        release_sources.write_text(re.sub(rf"\b{_codename()}\b", BASE_RELEASE, sources.read_text()))
+        _run(
+            *("mmdebstrap", "--quiet", "--variant=minbase", f"--include={','.join(recipe.packages)}", *recipe.options),
+            # The machine's clock or mirror may be out of date relative to the Debian archive.
+            *("--aptopt=Acquire::Check-Valid-Until false", "--aptopt=Acquire::Check-Date false"),
+            *(BASE_RELEASE, str(archive), str(release_sources)),
+        )
+        _commit(base, archive, "--env", f"PATH={recipe.path}", "--cmd", recipe.command)
+
+
+def _commit(reference: str, root: Path, *configuration: str) -> None:
+    """Create a single-layer image from a folder or a tar."""
+    container = _buildah("from", "scratch")
+    _buildah("add", container, str(root), "/")
+    _buildah("config", *configuration, container)
+    _buildah("commit", "--rm", container, reference)
+
+
+def _debian_sources() -> Path | None:
+    """Return apt's sources file if this machine runs Debian. Derivatives do not count: their archives differ."""
+    if platform.freedesktop_os_release()["ID"] == "debian":
+        for path in APT_SOURCES:
+            if path.exists() and _codename() in path.read_text():
+                return path
+    return None
+
+
+def _codename() -> str:
+    return platform.freedesktop_os_release().get("VERSION_CODENAME", "unknown")
+
+
+def _export(image: Image) -> None:
+    partial = image.archive.with_suffix(".partial")
+    partial.unlink(missing_ok=True)
+    _buildah("push", "--quiet", image.reference, f"docker-archive:{partial}:{image.reference}")
+    partial.rename(image.archive)
+
+
+def _prune_archives(target: str) -> None:
+    for path in sorted(_folder().glob(f"{target}-*.tar"), key=lambda path: path.stat().st_mtime)[:-MAX_CACHED_ARCHIVES]:
+        path.unlink(missing_ok=True)
+
+
+def _folder() -> Path:
+    folder = cache.folder() / "images"
+    folder.mkdir(parents=True, exist_ok=True)
+    return folder
+
+
+def _buildah_command() -> tuple[str, ...]:
+    root = cache.folder() / "containers"
+    driver = "overlay" if prerequisites.overlays(_folder()) else "vfs"
+    return ("buildah", "--root", str(root / "storage"), "--runroot", str(root / "run"), "--storage-driver", driver)
+
+
+def _buildah(*arguments: str) -> str:
+    return _run(*_buildah_command(), *arguments).strip()
+
+
+def _run(*command: str) -> str:
+    result = subprocess.run(
+        (*PRIVATE_MOUNTS, *command),
+        env=os.environ | {"BUILDAH_ISOLATION": "chroot", "PATH": prerequisites.SYSTEM_PATH},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    if result.returncode:
+        output = "\n".join((result.stdout + result.stderr).strip().splitlines()[-40:])
+        raise BuildError(
+            f"`{' '.join(command)}` failed:\n{output}", "repair what it complains about, then run this again"
+        )
+    return result.stdout

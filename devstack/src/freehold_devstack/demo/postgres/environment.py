@@ -1,0 +1,157 @@
+"""Environment of the PostgreSQL demo: a cluster with DNS, volumes, server nodes and a client pod."""
+
+import base64
+import shutil
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from freehold_devstack.base import prerequisites
+from freehold_devstack.base.prerequisites import Tier
+from freehold_devstack.build import programs
+from freehold_devstack.cluster import addons, cnpg, cnpg_images, images
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.demo.base import REPOSITORY, BaseDemo, start_cluster
+from freehold_devstack.demo.screen import Screen
+
+MANIFESTS = Path(__file__).parent / "manifests"
+
+SERVER_NODES = ("node2", "node3", "node4")
+"""Nodes that run only PostgreSQL. Operators and applications run on node1, so killing these does not affect them."""
+
+NODE_ROLE_LABEL = "node-role.kubernetes.io/postgres"
+CLIENT_POD = "psql"
+"""Name of the pod that runs psql."""
+
+TIMEOUT_SECONDS = 300
+"""Timeout of each wait."""
+
+
+@dataclass(frozen=True)
+class PsqlLogin:
+    """Connection settings and credentials of a client."""
+
+    host: str
+    database: str
+    user: str
+    password: str = field(repr=False)
+
+
+class PostgresDemo(BaseDemo):
+    """A cluster for the PostgreSQL demo. Neither Freehold nor CloudNativePG is installed initially."""
+
+    def login(self, namespace: str, prefix: str, role: str, endpoint: str = "CLUSTER_RW_ENDPOINT") -> PsqlLogin:
+        """Read an application's login from the ConfigMap and Secret of a database.
+
+        Args:
+            namespace: Namespace of the PostgresDatabase.
+            prefix: Names of the resource and the database, as in app-catalog.
+            role: admin, rw or ro.
+            endpoint: The ConfigMap key that holds the host.
+        """
+        return self._login(namespace, f"{prefix}-config", f"{prefix}-{role}", endpoint)
+
+    def superuser(self, namespace: str, cluster: str) -> PsqlLogin:
+        """Read the superuser's login from the ConfigMap and Secret of a PostgresCluster."""
+        return self._login(namespace, f"{cluster}-configmap", f"{cluster}-secret", "CLUSTER_RW_ENDPOINT")
+
+    def sql(self, login: PsqlLogin, statements: str) -> str:
+        """Run statements from the client pod, and return one line per row.
+
+        Raises:
+            CalledProcessError: The login or a statement failed.
+        """
+        return self.cluster.kubectl(*_psql_arguments(login, statements)).stdout.strip()
+
+    def sql_error(self, login: PsqlLogin, statements: str = "SELECT") -> str:
+        """Run statements, and return the error output of psql, or "" on success."""
+        result = self.cluster.kubectl(*_psql_arguments(login, statements), check=False)
+        return result.stderr if result.returncode else ""
+
+    def show_sql(self, login: PsqlLogin, statement: str) -> None:
+        """Run a statement like `sql`, and print it with its result."""
+        self.screen.command(statement, prompt=f"{login.user}>")
+        self.screen.output(self.sql(login, statement))
+
+    def checkpoint(self, namespace: str, cluster: str) -> None:
+        """Force a checkpoint, so that the next base backup does not wait minutes for a spread checkpoint."""
+        self.sql(self.superuser(namespace, cluster), "CHECKPOINT")
+
+    def wait_ready(self, namespace: str, *resources: str) -> None:
+        """Wait until the resources are Ready at their current generation.
+
+        Raises:
+            ExpectationError: The wait timed out.
+        """
+        self.run(
+            f"kubectl wait {' '.join(resources)} --namespace {namespace} --for=condition=Ready --timeout={TIMEOUT_SECONDS}s"
+        )
+
+    def save_diagnostics(self) -> Path:
+        """Also save CloudNativePG's objects and the logs of all pods."""
+        folder = super().save_diagnostics()
+        kinds = ",".join(f"{each}.postgresql.cnpg.io" for each in ("clusters", "databases", "poolers"))
+        result = self.cluster.kubectl("get", kinds, "--all-namespaces", "--output=yaml", check=False)
+        (folder / "cnpg.yaml").write_text(result.stdout + result.stderr)
+        for logs in self.cluster.state.directory.glob("node*/logs"):
+            with suppress(shutil.Error):  # a pod may be deleted during the copy
+                shutil.copytree(logs, folder / "pods", dirs_exist_ok=True)
+        return folder
+
+    def _login(self, namespace: str, config_map: str, secret: str, endpoint: str) -> PsqlLogin:
+        settings, credentials = (
+            self.cluster.api.request("GET", f"/api/v1/namespaces/{namespace}/{each}").json()["data"]
+            for each in (f"configmaps/{config_map}", f"secrets/{secret}")
+        )
+        user, password = (base64.b64decode(credentials[key]).decode() for key in ("username", "password"))
+        return PsqlLogin(settings[endpoint], settings.get("DATABASE_NAME", "postgres"), user, password)
+
+
+def _psql_arguments(login: PsqlLogin, statements: str) -> tuple[str, ...]:
+    return (
+        *("exec", CLIENT_POD, "--", "env", f"PGPASSWORD={login.password}", "PGSSLMODE=require", "PGCONNECT_TIMEOUT=10"),
+        *("psql", f"--host={login.host}", f"--dbname={login.database}", f"--username={login.user}"),
+        *("--quiet", "--tuples-only", "--no-align", f"--command={statements}"),
+    )
+
+
+@contextmanager
+def start_postgres_demo(screen: Screen, name: str | None = None, *, keep: bool = False) -> Iterator[PostgresDemo]:
+    """Build all prerequisites and start the cluster. It is stopped on exit.
+
+    Args:
+        name: Name of the cluster; generated by default.
+        keep: Leave everything running until `devstack down`.
+
+    Raises:
+        DevstackError: A prerequisite is missing, a build failed, or a component did not start.
+    """
+    prerequisites.ensure(Tier.CLUSTER)
+    with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG and Freehold, once"):
+        programs.ensure()
+        addons.ensure_coredns()
+        built = [*cnpg_images.ensure(), *images.project_images(REPOSITORY)]
+    cluster = Cluster(name, nodes=1 + len(SERVER_NODES), detached=keep)
+    with ExitStack() as stack:
+        with screen.step("Start Kubernetes"):
+            folder = stack.enter_context(start_cluster(cluster, keep=keep))
+            cluster.add_images(built)
+        demo = PostgresDemo(cluster, folder, screen)
+        demo.run_step(_set_up)
+        yield demo
+
+
+def _set_up(demo: PostgresDemo) -> None:
+    """Add DNS and volumes, and reserve three nodes for PostgreSQL"""
+    cluster = demo.cluster
+    shutil.copytree(MANIFESTS, demo.folder, dirs_exist_ok=True)
+    (demo.folder / "cnpg.yaml").symlink_to(cnpg.ensure().manifest)
+    addons.start_dns(cluster)
+    addons.add_volumes(cluster)
+    cluster.kubectl("label", "nodes", *SERVER_NODES, f"{NODE_ROLE_LABEL}=")
+    cluster.kubectl("taint", "nodes", *SERVER_NODES, f"{NODE_ROLE_LABEL}:NoSchedule")
+    cluster.kubectl("wait", "serviceaccount/default", "--for=create")
+    cluster.kubectl("run", CLIENT_POD, f"--image={cnpg_images.POSTGRESQL}", "--command", "--", "sleep", "infinity")
+    cluster.kubectl("wait", f"pod/{CLIENT_POD}", "--for=condition=Ready", f"--timeout={TIMEOUT_SECONDS}s")
+    demo.run("kubectl get nodes")

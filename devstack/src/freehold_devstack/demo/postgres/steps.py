@@ -1,0 +1,180 @@
+"""The steps of the PostgreSQL demo. Each step checks the result that it shows."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
+
+Step = Callable[[PostgresDemo], None]
+
+CNPG_CLUSTER = "clusters.postgresql.cnpg.io/orders"
+OPERATOR = "deployment/cnpg-controller-manager --namespace cnpg-system"
+
+BLOCK_GRANTS_SQL = """
+CREATE FUNCTION stall() RETURNS event_trigger LANGUAGE plpgsql AS $$
+BEGIN PERFORM pg_sleep(3600) WHERE inet_server_addr() = '{address}'; END $$;
+CREATE EVENT TRIGGER stall ON ddl_command_end WHEN TAG IN ('GRANT') EXECUTE FUNCTION stall()
+"""
+"""Blocks each GRANT on one server between execution and commit."""
+BLOCKED_QUERIES_SQL = (
+    "SELECT query FROM pg_stat_activity WHERE application_name = 'freehold' AND wait_event = 'PgSleep'"
+)
+
+
+def install_cloudnativepg(demo: PostgresDemo) -> None:
+    """Install CloudNativePG from its release manifest"""
+    demo.run("kubectl apply --server-side -f cnpg.yaml")
+    demo.run(f"kubectl rollout status {OPERATOR} --timeout={TIMEOUT_SECONDS}s")
+
+
+def install(demo: PostgresDemo) -> None:
+    """Install Freehold with Helm, without the Snowflake controllers"""
+    demo.run(
+        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
+        " --set image.registry=registry.example --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
+    )
+    demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
+    demo.screen.explain("The platform team says what clusters are like:")
+    demo.run("kubectl apply -f class.yaml")
+
+
+def declare(demo: PostgresDemo) -> None:
+    """Declare a cluster and two databases"""
+    demo.screen.explain(
+        "One team runs a cluster; the shop has its databases there, and never sees the superuser's Secret:"
+    )
+    demo.run("kubectl create namespace data")
+    demo.run("kubectl create namespace shop")
+    demo.run("kubectl apply -f cluster.yaml -f databases.yaml")
+    demo.wait_ready("shop", "postgresdatabase/app")
+    demo.wait_ready("data", "postgrescluster/orders")
+    demo.run("kubectl get postgres --all-namespaces")
+    demo.run("kubectl get secrets,configmaps --namespace shop")
+    demo.run("kubectl get claims")
+
+
+def reject_second_owner(demo: PostgresDemo) -> None:
+    """Reject a second owner at kubectl apply"""
+    demo.run("kubectl create namespace billing")
+    demo.screen.explain("Billing asks for a role of the shop's, and with it for the shop's data:")
+    error = demo.run("kubectl apply -f second-owner.yaml", exit_code=1)
+    demo.expect('"catalog_rw"' in error and "PostgresDatabase" in error, "the role's name and the owner's kind")
+    demo.expect("shop" not in error, "nothing about resources of another namespace")
+
+
+def log_in(demo: PostgresDemo) -> None:
+    """Log in as an application with the generated Secret"""
+    demo.show_sql(demo.login("shop", "app-catalog", "admin"), "CREATE TABLE items (id serial, name text)")
+    demo.run("kubectl apply -f application.yaml")
+    demo.wait_ready("shop", "pod/application")
+    _run_as_application(demo, "INSERT INTO items (name) VALUES ('teapot') RETURNING *, current_user")
+    demo.screen.explain("It reads and writes its own data, and no more:")
+    error = _run_as_application(demo, "DROP TABLE items", exit_code=1)
+    demo.expect("must be owner" in error, "the table to be the owner's alone to drop")
+    error = _run_as_application(demo, r"\connect analytics", exit_code=1)
+    demo.expect("permission denied for database" in error, "the other database to be closed to it")
+
+
+def correct_drift(demo: PostgresDemo) -> None:
+    """Correct drift"""
+    demo.screen.explain("An edit of CloudNativePG's Cluster is taken back at once:")
+    edit = '{"spec": {"primaryUpdateMethod": "switchover"}}'
+    demo.run(f"kubectl patch {CNPG_CLUSTER} --namespace data --type merge --patch '{edit}'")
+    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=jsonpath={{.spec.primaryUpdateMethod}}=restart")
+    demo.show_sql(demo.login("shop", "app-catalog", "admin"), "REVOKE SELECT ON items FROM catalog_rw")
+    demo.screen.explain("Freehold would see that within its resync interval, five minutes; it can be told to look now:")
+    demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/reconcile-now=please")
+    application = demo.login("shop", "app-catalog", "rw")
+    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), 60, "the privilege to be back")
+    _run_as_application(demo, "SELECT * FROM items")
+
+
+def scale(demo: PostgresDemo) -> None:
+    """Add two standbys"""
+    demo.checkpoint("data", "orders")
+    patch = '{"spec": {"instances": 3}}'
+    demo.run(f"kubectl patch postgrescluster/orders --namespace data --type merge --patch '{patch}'")
+    demo.wait_ready("data", "postgrescluster/orders")
+    demo.run("kubectl get postgrescluster/orders --namespace data")
+    _expect_standbys(demo)
+
+
+def kill_node(demo: PostgresDemo) -> None:
+    """Kill the primary's node while Freehold is writing to it"""
+    primary = _current_primary(demo)
+    pod = demo.kubectl_json("get", f"pod/{primary}", "--namespace=data")
+    node = pod["spec"]["nodeName"]
+    superuser = replace(demo.superuser("data", "orders"), database="catalog")
+    demo.sql(superuser, BLOCK_GRANTS_SQL.format(address=pod["status"]["podIP"]))
+    demo.screen.explain("The shop asks for a role that only reads; a trigger holds Freehold's transaction open for us:")
+    patch = '[{"op": "add", "path": "/spec/databases/0/readOnlyRole", "value": true}]'
+    demo.run(f"kubectl patch postgresdatabase/app --namespace shop --type json --patch '{patch}'")
+    demo.wait_for(
+        lambda: "catalog_ro" in demo.sql(superuser, BLOCKED_QUERIES_SQL), TIMEOUT_SECONDS, "the GRANT to be under way"
+    )
+    demo.show_sql(superuser, BLOCKED_QUERIES_SQL)
+    demo.cluster.stop_component(node)
+    demo.screen.explain(
+        f"{node} is gone, with {primary}. CloudNativePG promotes a standby, and Freehold finishes there:"
+    )
+    demo.wait_for(lambda: _current_primary(demo) != primary, TIMEOUT_SECONDS, "a standby to be promoted")
+    demo.wait_ready("shop", "postgresdatabase/app")
+    demo.run("kubectl get postgres --all-namespaces")
+    reader = demo.login("shop", "app-catalog", "ro")
+    demo.show_sql(reader, "SELECT * FROM items")
+    demo.expect(demo.sql(reader, "TABLE items") == "1|teapot", "the new role to read what was committed before")
+    _run_as_application(demo, "INSERT INTO items (name) VALUES ('cup')")
+    demo.screen.explain(f"{node} comes back, and {primary} with it, as a standby:")
+    demo.cluster.start_component(node)
+    demo.wait_ready("data", "postgrescluster/orders")
+    demo.run("kubectl get postgrescluster/orders --namespace data")
+    _expect_standbys(demo)
+
+
+def delete(demo: PostgresDemo) -> None:
+    """Delete the resources, which drops only the owned objects"""
+    superuser = demo.superuser("data", "orders")
+    demo.show_sql(superuser, "CREATE DATABASE catalog_copy")
+    demo.run(f"kubectl delete -f application.yaml -f databases.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.show_sql(superuser, "SELECT datname FROM pg_database WHERE NOT datistemplate")
+    names = demo.sql(superuser, "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles").split()
+    remaining = [name for name in names if name.startswith(("catalog", "analytics"))]
+    demo.expect(remaining == ["catalog_copy"], "the stranger's database, and no database or role of the shop's")
+    demo.expect(not demo.kubectl_json("get", "secrets", "--namespace=shop")["items"], "no Secret left to the shop")
+    demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=delete")
+    demo.run("kubectl get claims")
+    demo.expect(not demo.kubectl_json("get", "claims")["items"], "no claim left")
+
+
+def _run_as_application(demo: PostgresDemo, command: str, exit_code: int = 0) -> str:
+    return demo.run(f'kubectl exec application --namespace shop -- psql -c "{command}"', exit_code=exit_code)
+
+
+def _current_primary(demo: PostgresDemo) -> str:
+    path = demo.cluster.api.path("postgres.freehold.dev/v1alpha1", "PostgresCluster", "data", "orders")
+    return str(demo.cluster.api.request("GET", path).json()["status"]["currentPrimary"])
+
+
+def _expect_standbys(demo: PostgresDemo) -> None:
+    superuser = demo.superuser("data", "orders")
+    streaming = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
+    demo.wait_for(lambda: demo.sql(superuser, streaming) == "2", TIMEOUT_SECONDS, "two standbys to follow the primary")
+
+
+STEPS: tuple[Step, ...] = (
+    install_cloudnativepg,
+    install,
+    declare,
+    reject_second_owner,
+    log_in,
+    correct_drift,
+    scale,
+    kill_node,
+    delete,
+)
+"""All steps. Each depends on the previous ones."""
+
+CLEANUP_STEPS = (delete,)
+"""The steps that KEEP=1 leaves out."""

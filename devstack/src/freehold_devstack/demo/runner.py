@@ -1,0 +1,61 @@
+"""Command-line runner of the demos. With KEEP=1 it skips the cleanup steps and leaves everything running."""
+
+import os
+import shlex
+import signal
+import sys
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager
+from typing import TypeVar
+
+from freehold_devstack.base import cache
+from freehold_devstack.base.errors import COMMAND, DevstackError
+from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.demo.base import BaseDemo
+from freehold_devstack.demo.screen import Screen
+
+S = TypeVar("S", bound=BaseDemo[ControlPlane])
+
+NAME = "demo"
+"""Name of the instance that KEEP=1 leaves running."""
+
+
+def run_demo(
+    start: Callable[..., AbstractContextManager[S]],
+    all_steps: Sequence[Callable[[S], None]],
+    cleanup_steps: Sequence[Callable[[S], None]],
+    keep_steps: Sequence[Callable[[S], None]] = (),
+) -> None:
+    """Run the steps of a demo. If one fails, stop everything and exit with code 1.
+
+    Args:
+        start: Starts the demo, given the screen, the instance's name and `keep`.
+        cleanup_steps: The steps of `all_steps` that KEEP=1 leaves out.
+        keep_steps: The steps that KEEP=1 runs instead.
+    """
+    screen = Screen()
+    keep = os.environ.get("KEEP", "").lower() not in ("", "0", "false", "no")
+    steps = [*(step for step in all_steps if step not in cleanup_steps), *keep_steps] if keep else all_steps
+    for signum in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(signum, signal.default_int_handler)
+    try:
+        with start(screen, NAME if keep else None, keep=keep) as demo:
+            for step in steps:
+                demo.run_step(step)
+            screen.summary()
+    except DevstackError as error:
+        screen.failure(error)
+        sys.exit(1)
+    except KeyboardInterrupt:
+        sys.exit(130)
+    if keep:
+        screen.explain(f"The demo keeps running until `make demo-down`. Its manifests are in {demo.folder}.")
+        screen.explain("Open a shell in which kubectl, helm and freehold work on it:\n")
+        screen.console.print(_shell_command(), markup=False, style="bold cyan")
+
+
+def _shell_command() -> str:
+    """Return a command line that opens the demo's shell from any folder and any terminal of this user."""
+    settings = [f"FREEHOLD_CACHE={cache.folder()}"] if os.environ.keys() & {"FREEHOLD_CACHE", "XDG_CACHE_HOME"} else []
+    sudo = ["sudo"] if "SUDO_USER" in os.environ and os.geteuid() == 0 else []
+    return shlex.join((*sudo, *(["env", *settings] if settings else []), str(COMMAND), "shell", "--name", NAME))

@@ -1,0 +1,214 @@
+"""The steps of the Snowflake demo, which are the same on both tiers. Each step checks the result that it shows."""
+
+import json
+from collections.abc import Callable
+from typing import Any
+
+from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.demo.account import USER, allowed_host
+from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.environment import SnowflakeDemo
+
+AnyDemo = SnowflakeDemo[ControlPlane]
+
+Step = Callable[[AnyDemo], None]
+
+SCHEMA_PODS = "app.kubernetes.io/component=schema"
+"""Label selector for the schema controller's pods."""
+
+SHARDS = 64
+"""Number of shards of each controller."""
+
+RESOURCES = "warehouse/loading database/sales schema/sales-raw"
+"""The resources in team-a.yaml."""
+
+
+def install(demo: AnyDemo) -> None:
+    """Install Freehold with Helm"""
+    command = (
+        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
+        f" --set image.registry=registry.example --set 'allowedHosts={{{allowed_host(demo.account.control)}}}'"
+    )
+    if demo.cluster.binaries.has_cert_manager:
+        demo.screen.explain("cert-manager is already running. Freehold may log in to the emulator only:")
+        demo.run(command)
+        demo.run(f"kubectl get certificates,pods --namespace {SYSTEM_NAMESPACE}")
+    else:
+        demo.screen.explain(
+            "This node runs the chart's pods as local processes. Freehold may log in to the emulator only:"
+        )
+        demo.run(f"{command} --set certificates.mode=selfManaged")
+        demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
+    pods = demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}")["items"]
+    demo.expect(len(pods) == 4, "two pods of the webhook, and one of each controller")
+    demo.expect(all(_is_ready(pod) for pod in pods), "all pods ready")
+    bundle = demo.kubectl_json("get", "validatingwebhookconfiguration", "freehold")["webhooks"][0]["clientConfig"]
+    demo.expect("caBundle" in bundle, "a CA bundle in the webhook configuration")
+
+
+def declare(demo: AnyDemo) -> None:
+    """Declare an account, a warehouse, a database and a schema"""
+    demo.screen.explain("The platform team shares the account:")
+    demo.run(f"kubectl create secret generic snowflake --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
+    demo.run("kubectl apply -f providerconfig.yaml")
+    demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready --timeout=60s")
+    demo.run(f"kubectl get providerconfigs --namespace {SYSTEM_NAMESPACE}")
+    demo.screen.explain("Team A declares what it needs:")
+    demo.run("kubectl create namespace team-a")
+    demo.run("kubectl apply -f team-a.yaml")
+    demo.run(f"kubectl wait {RESOURCES} --namespace team-a --for=condition=Ready --timeout=60s")
+    demo.run("kubectl get snowflake --namespace team-a")
+    demo.run("kubectl get claims")
+
+
+def show_statements(demo: AnyDemo) -> None:
+    """Show the statements that Snowflake received"""
+    demo.screen.explain("The schema PUBLIC is dropped because the Database sets dropPublicSchemaOnCreation:")
+    changes = _show_changes(demo, 0)
+    for created in ('CREATE WAREHOUSE "LOADING"', 'CREATE DATABASE "SALES"', 'CREATE SCHEMA "SALES"."RAW"'):
+        sent = [each for each in changes if each.startswith(created)]
+        demo.expect(len(sent) == 1, f"{created} to have been sent once")
+
+
+def reject_second_owner(demo: AnyDemo) -> None:
+    """Reject a second owner at kubectl apply"""
+    demo.run("kubectl create namespace team-b")
+    demo.screen.explain("Team B declares the same database. The denial does not reveal team A's resource:")
+    for dry_run in (" --dry-run=server", ""):
+        denial = demo.run(f"kubectl apply -f second-owner.yaml{dry_run}", exit_code=1)
+        demo.expect('"SALES"' in denial and "Database" in denial, "the owner's kind and the object's name")
+        demo.expect("team-a" not in denial, "nothing about resources of another namespace")
+    demo.screen.explain("Within team A, the denial names the owner:")
+    for dry_run in (" --dry-run=server", ""):
+        denial = demo.run(f"kubectl apply -f same-team.yaml{dry_run}", exit_code=1)
+        demo.expect("team-a/sales" in denial, "the owner's name")
+    demo.run("kubectl get databases --all-namespaces")
+
+
+def keep_unmanaged_database(demo: AnyDemo) -> None:
+    """Leave an existing, unmanaged database unchanged"""
+    before = len(demo.account.statements())
+    demo.run("kubectl apply -f legacy.yaml")
+    already_exists = "--for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=ResourceAlreadyExists"
+    demo.run(f"kubectl wait database/legacy --namespace team-b {already_exists} --timeout=60s")
+    demo.run("kubectl get database/legacy --namespace team-b")
+    demo.run("kubectl events --namespace team-b --for database/legacy")
+    demo.screen.explain("Snowflake refused the CREATE, and Freehold changed nothing:")
+    changes = _show_changes(demo, before)
+    demo.expect(changes == ['CREATE DATABASE "LEGACY"'], "nothing but a plain CREATE to have been tried")
+
+
+def correct_drift(demo: AnyDemo) -> None:
+    """Correct drift"""
+    before = len(demo.account.statements())
+    demo.screen.command("ALTER WAREHOUSE LOADING SET AUTO_SUSPEND = 86400", prompt="ACCOUNTADMIN>")
+    demo.account.execute("ACCOUNTADMIN", "ALTER WAREHOUSE LOADING SET AUTO_SUSPEND = 86400")
+    demo.screen.explain("Freehold checks for drift every five minutes. An annotation requests a check now:")
+    demo.run("kubectl annotate warehouse/loading --namespace team-a freehold.dev/reconcile-now=please")
+    demo.wait_for(
+        lambda: any(each.user == USER and each.is_write for each in demo.account.statements(before)),
+        30,
+        "Freehold to change it back",
+    )
+    changes = _show_changes(demo, before)
+    demo.expect(changes == ['ALTER WAREHOUSE "LOADING" SET AUTO_SUSPEND = 60'], "what differs to be set, no more")
+    demo.run("kubectl events --namespace team-a --for warehouse/loading")
+
+
+def scale(demo: AnyDemo) -> None:
+    """Scale a controller"""
+    demo.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --replicas=3")
+    demo.run(f"kubectl rollout status deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --timeout=60s")
+    demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE} --selector {SCHEMA_PODS}")
+    pods = demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}", f"--selector={SCHEMA_PODS}")["items"]
+    demo.expect(len(pods) == 3 and all(_is_ready(pod) for pod in pods), "three pods ready")
+    demo.screen.explain(f"All replicas are active. They share {SHARDS} partitions:")
+    _wait_for_rebalance(demo, 3)
+    demo.screen.explain("When one replica stops, the others take over its partitions:")
+    demo.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --replicas=2")
+    _wait_for_rebalance(demo, 2)
+
+
+def delete(demo: AnyDemo) -> None:
+    """Delete the resources, which drops only the owned objects"""
+    before = len(demo.account.statements())
+    demo.run("kubectl delete -f team-a.yaml -f legacy.yaml --timeout=60s")
+    drops = _show_changes(demo, before)
+    demo.expect(
+        sorted(drops) == ['DROP DATABASE "SALES"', 'DROP SCHEMA "SALES"."RAW"', 'DROP WAREHOUSE "LOADING"'],
+        "a DROP of each object that team A has declared, and nothing else",
+    )
+    demo.run("kubectl get claims")
+    demo.screen.command("SHOW DATABASES", prompt="ACCOUNTADMIN>")
+    databases = demo.account.execute("ACCOUNTADMIN", "SHOW DATABASES")
+    for row in databases:
+        demo.screen.output(f"{row['name']}, owned by {row['owner']}: {row['comment']}")
+    demo.expect([row["name"] for row in databases] == ["LEGACY"], "only the unmanaged database to remain")
+
+
+def uninstall(demo: AnyDemo) -> None:
+    """Uninstall"""
+    demo.run("kubectl delete -f providerconfig.yaml --timeout=60s")
+    demo.run(f"helm uninstall freehold --namespace {SYSTEM_NAMESPACE}", max_lines=3)
+    demo.wait_for(
+        lambda: not demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}")["items"], 120, "no pod left"
+    )
+    demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
+    demo.screen.explain("The CRDs stay, so that uninstalling the chart deletes no resource:")
+    demo.run("kubectl get crd/databases.snowflake.freehold.dev crd/claims.freehold.dev")
+    demo.run("kubectl get databases --all-namespaces")
+
+
+def prepare_quick_start(demo: AnyDemo) -> None:
+    """Prepare the namespace data for the quick start"""
+    demo.run("kubectl apply -f quickstart.yaml")
+    demo.run("kubectl wait providerconfig/default --namespace data --for=condition=Ready --timeout=60s")
+    demo.run("kubectl config set-context --current --namespace data")
+    demo.screen.explain("Continue with docs/quickstart.md.")
+
+
+def _show_changes(demo: AnyDemo, since: int) -> list[str]:
+    """Print and return the write statements that Freehold has sent, skipping `since` journal statements."""
+    sent = [each for each in demo.account.statements(since) if each.user == USER]
+    changes = [each for each in sent if each.is_write]
+    for each in changes:
+        demo.screen.output(str(each))
+    demo.screen.explain(f"and {len(sent) - len(changes)} statements that only read or set up a session")
+    return [each.text for each in changes]
+
+
+def _wait_for_rebalance(demo: AnyDemo, pods: int) -> None:
+    """Wait until the shards are balanced over `pods` schema controller pods, and print their shares."""
+    shares: dict[str, int] = {}
+
+    def is_balanced() -> bool:
+        nonlocal shares
+        lease = demo.kubectl_json("get", "lease/freehold-schema", f"--namespace={SYSTEM_NAMESPACE}")
+        replicas = json.loads(lease["metadata"]["annotations"]["freehold.dev/assignment"])["members"]
+        shares = {replica.partition("_")[0]: len(shards) for replica, shards in replicas.items()}
+        return len(shares) == pods and sum(shares.values()) == SHARDS and min(shares.values()) == SHARDS // pods
+
+    demo.wait_for(is_balanced, 60, f"{pods} pods to divide the partitions")
+    for pod, share in shares.items():
+        demo.screen.output(f"{pod} holds {share}")
+
+
+def _is_ready(pod: dict[str, Any]) -> bool:
+    return any(each["type"] == "Ready" and each["status"] == "True" for each in pod["status"]["conditions"])
+
+
+STEPS: tuple[Step, ...] = (
+    install,
+    declare,
+    show_statements,
+    reject_second_owner,
+    keep_unmanaged_database,
+    correct_drift,
+    scale,
+    delete,
+    uninstall,
+)
+"""All steps. Each depends on the previous ones."""
+
+CLEANUP_STEPS = (delete, uninstall)
+"""The steps that KEEP=1 leaves out."""

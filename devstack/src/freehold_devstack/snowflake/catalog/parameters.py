@@ -1,0 +1,383 @@
+"""Snowflake parameters: their types, their defaults, and the resolution of effective values."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from zoneinfo import available_timezones
+
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.values import (
+    WAREHOUSE_SIZES,
+    Boolean,
+    Choice,
+    Integer,
+    ObjectReference,
+    Scalar,
+    ScalarType,
+    Text,
+    choice,
+)
+
+_LOG_LEVELS = choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
+_GEO_FORMATS = choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
+TASK_SIZE = Choice({word: word for word in ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "X2LARGE")})
+"""Warehouse sizes available to serverless tasks."""
+_TIMESTAMP_FORMAT = "YYYY-MM-DD HH24:MI:SS.FF3 TZHTZM"
+
+
+@dataclass(frozen=True)
+class ParameterDefinition:
+    """The definition of a parameter.
+
+    Attributes:
+        requires: Account privilege required to set it, in addition to the privileges on the object.
+        standard_max: Upper bound in Standard Edition, if that is lower.
+        only_role: System role required to set it.
+    """
+
+    name: str
+    type: ScalarType
+    default: Scalar
+    description: str
+    requires: str | None = None
+    standard_max: int | None = None
+    only_role: str | None = None
+
+
+PARAMETERS: Mapping[str, ParameterDefinition] = {
+    parameter.name: parameter
+    for parameter in (
+        ParameterDefinition(
+            "DATA_RETENTION_TIME_IN_DAYS",
+            Integer(0, 90),
+            1,
+            "days for which dropped and changed data is kept",
+            standard_max=1,
+        ),
+        ParameterDefinition(
+            "MAX_DATA_EXTENSION_TIME_IN_DAYS", Integer(0, 90), 14, "maximum number of days to extend retention"
+        ),
+        ParameterDefinition(
+            "EXTERNAL_VOLUME", ObjectReference("EXTERNAL VOLUME"), "", "default external volume of Iceberg tables"
+        ),
+        ParameterDefinition(
+            "CATALOG", ObjectReference("INTEGRATION", frozenset({"SNOWFLAKE"})), "", "default catalog of Iceberg tables"
+        ),
+        ParameterDefinition(
+            "REPLACE_INVALID_CHARACTERS", Boolean(), False, "replace invalid UTF-8 characters in Iceberg tables"
+        ),
+        ParameterDefinition("DEFAULT_DDL_COLLATION", Text(), "", "collation used for all new columns"),
+        ParameterDefinition(
+            "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU",
+            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            "SYSTEM_COMPUTE_POOL_CPU",
+            "preferred CPU compute pool for notebooks",
+        ),
+        ParameterDefinition(
+            "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU",
+            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            "SYSTEM_COMPUTE_POOL_GPU",
+            "preferred GPU compute pool for notebooks",
+        ),
+        ParameterDefinition(
+            "STORAGE_SERIALIZATION_POLICY",
+            choice("COMPATIBLE", "OPTIMIZED"),
+            "OPTIMIZED",
+            "storage serialization policy of Iceberg tables",
+        ),
+        ParameterDefinition(
+            "FEATURE_RBAC_INHERITED_GRANTS", choice("ENABLED", "DISABLED"), "DISABLED", "inherited grants"
+        ),
+        ParameterDefinition("LOG_LEVEL", _LOG_LEVELS, "OFF", "level of log messages kept", requires="MODIFY LOG LEVEL"),
+        ParameterDefinition(
+            "LOG_EVENT_LEVEL", _LOG_LEVELS, "OFF", "level of log events kept", requires="MODIFY LOG LEVEL"
+        ),
+        ParameterDefinition(
+            "METRIC_LEVEL", choice("ALL", "NONE"), "NONE", "metrics that are collected", requires="MODIFY METRIC LEVEL"
+        ),
+        ParameterDefinition(
+            "TRACE_LEVEL",
+            choice("ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"),
+            "OFF",
+            "trace events that are collected",
+            requires="MODIFY TRACE LEVEL",
+        ),
+        ParameterDefinition(
+            "AUTO_EVENT_LOGGING",
+            choice("LOGGING", "TRACING", "ALL", "OFF"),
+            "OFF",
+            "log messages and trace events that Snowflake Scripting adds",
+        ),
+        ParameterDefinition("SUSPEND_TASK_AFTER_NUM_FAILURES", Integer(0), 10, "failures in a row that suspend a task"),
+        ParameterDefinition("TASK_AUTO_RETRY_ATTEMPTS", Integer(0, 30), 0, "automatic retries of a task graph"),
+        ParameterDefinition(
+            "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE",
+            Choice(WAREHOUSE_SIZES),
+            "Medium",
+            "first size of a serverless task",
+        ),
+        ParameterDefinition("USER_TASK_TIMEOUT_MS", Integer(0, 604_800_000), 3_600_000, "time limit of a task run"),
+        ParameterDefinition(
+            "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", Integer(10, 604_800), 30, "shortest time between task runs"
+        ),
+        ParameterDefinition(
+            "QUOTED_IDENTIFIERS_IGNORE_CASE", Boolean(), False, "ignore the case of quoted identifiers"
+        ),
+        ParameterDefinition(
+            "ENABLE_CONSOLE_OUTPUT", Boolean(), False, "write the standard output of procedures to the console"
+        ),
+        ParameterDefinition("PIPE_EXECUTION_PAUSED", Boolean(), False, "pause all pipes"),
+        ParameterDefinition("MAX_CONCURRENCY_LEVEL", Integer(1), 8, "concurrency level of a warehouse's cluster"),
+        ParameterDefinition("STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", Integer(0), 0, "time limit of a queued statement"),
+        ParameterDefinition(
+            "STATEMENT_TIMEOUT_IN_SECONDS", Integer(0, 604_800), 172_800, "time limit of a running statement"
+        ),
+        ParameterDefinition(
+            "FALLBACK_WAREHOUSE", ObjectReference("WAREHOUSE"), "", "warehouse that takes what times out here"
+        ),
+        ParameterDefinition(
+            "NETWORK_POLICY",
+            ObjectReference("NETWORK POLICY", privilege=None),
+            "",
+            "Network policy assigned for the given target.",
+        ),
+        ParameterDefinition("ABORT_DETACHED_QUERY", Boolean(), False, "end queries whose client has gone"),
+        ParameterDefinition("AUTOCOMMIT", Boolean(), True, "commit each statement"),
+        ParameterDefinition("CLIENT_SESSION_KEEP_ALIVE", Boolean(), False, "keep the session alive while idle"),
+        ParameterDefinition(
+            "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY", Integer(900, 3600), 3600, "seconds between heartbeats"
+        ),
+        ParameterDefinition("CLIENT_TELEMETRY_ENABLED", Boolean(), False, "let the driver send telemetry"),
+        ParameterDefinition("DATE_OUTPUT_FORMAT", Text(), "YYYY-MM-DD", "how dates are printed"),
+        ParameterDefinition("LOCK_TIMEOUT", Integer(0), 43_200, "time limit of waiting for a lock"),
+        ParameterDefinition("MULTI_STATEMENT_COUNT", Integer(0), 1, "number of statements in a request; 0 is any"),
+        ParameterDefinition("QUERY_TAG", Text(max_length=2000), "", "text that marks the statements of the session"),
+        ParameterDefinition("ROWS_PER_RESULTSET", Integer(0), 0, "maximum number of rows in a result"),
+        ParameterDefinition("TIMESTAMP_LTZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_LTZ is printed"),
+        ParameterDefinition(
+            "TIMESTAMP_NTZ_OUTPUT_FORMAT", Text(), "YYYY-MM-DD HH24:MI:SS.FF3", "how TIMESTAMP_NTZ is printed"
+        ),
+        ParameterDefinition("TIMESTAMP_OUTPUT_FORMAT", Text(), _TIMESTAMP_FORMAT, "how timestamps are printed"),
+        ParameterDefinition("TIMESTAMP_TZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_TZ is printed"),
+        ParameterDefinition(
+            "TIMEZONE", Text(check=lambda name: name in available_timezones()), "America/Los_Angeles", "time zone"
+        ),
+        ParameterDefinition("USE_CACHED_RESULT", Boolean(), True, "answer repeated queries from cached results"),
+        ParameterDefinition("WEEK_START", Integer(0, 7), 0, "first day of the week"),
+        ParameterDefinition("NOORDER_SEQUENCE_AS_DEFAULT", Boolean(), True, "new sequences are NOORDER"),
+        ParameterDefinition(
+            "SERVERLESS_TASK_MAX_STATEMENT_SIZE", TASK_SIZE, "XXLARGE", "largest size of a serverless task"
+        ),
+        ParameterDefinition(
+            "SERVERLESS_TASK_MIN_STATEMENT_SIZE", TASK_SIZE, "XSMALL", "smallest size of a serverless task"
+        ),
+        ParameterDefinition(
+            "BINARY_INPUT_FORMAT", choice("HEX", "BASE64", "UTF-8", "UTF8"), "HEX", "how binary is read"
+        ),
+        ParameterDefinition("BINARY_OUTPUT_FORMAT", choice("HEX", "BASE64"), "HEX", "how binary is printed"),
+        ParameterDefinition("CLIENT_MEMORY_LIMIT", Integer(0), 1536, "megabytes that a client uses for results"),
+        ParameterDefinition(
+            "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX", Boolean(), False, "look for metadata in the current schema"
+        ),
+        ParameterDefinition("CLIENT_PREFETCH_THREADS", Integer(1, 10), 4, "threads of a client that fetch results"),
+        ParameterDefinition("CLIENT_RESULT_CHUNK_SIZE", Integer(16, 160), 160, "megabytes of a part of a result"),
+        ParameterDefinition(
+            "CLIENT_RESULT_COLUMN_CASE_INSENSITIVE", Boolean(), False, "ignore the case of result columns"
+        ),
+        ParameterDefinition(
+            "CLIENT_TIMESTAMP_TYPE_MAPPING",
+            choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ"),
+            "TIMESTAMP_LTZ",
+            "type of a bound timestamp",
+        ),
+        ParameterDefinition("DATE_INPUT_FORMAT", Text(), "AUTO", "how dates are read"),
+        ParameterDefinition(
+            "ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION", Boolean(), True, "narrow the types of unloaded Parquet columns"
+        ),
+        ParameterDefinition(
+            "ERROR_ON_NONDETERMINISTIC_MERGE", Boolean(), True, "refuse a MERGE that has no one result"
+        ),
+        ParameterDefinition(
+            "ERROR_ON_NONDETERMINISTIC_UPDATE", Boolean(), False, "refuse an UPDATE that has no one result"
+        ),
+        ParameterDefinition("GEOGRAPHY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOGRAPHY is printed"),
+        ParameterDefinition("GEOMETRY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOMETRY is printed"),
+        ParameterDefinition("JDBC_TREAT_DECIMAL_AS_INT", Boolean(), True, "JDBC takes whole decimals for integers"),
+        ParameterDefinition("JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC", Boolean(), False, "JDBC takes TIMESTAMP_NTZ for UTC"),
+        ParameterDefinition("JDBC_USE_SESSION_TIMEZONE", Boolean(), True, "JDBC uses the time zone of the session"),
+        ParameterDefinition("JSON_INDENT", Integer(0, 16), 2, "blanks of indentation in printed JSON"),
+        ParameterDefinition("JS_TREAT_INTEGER_AS_BIGINT", Boolean(), False, "Node.js takes integers for BigInt"),
+        ParameterDefinition("ODBC_TREAT_DECIMAL_AS_INT", Boolean(), False, "ODBC takes whole decimals for integers"),
+        ParameterDefinition("S3_STAGE_VPCE_DNS_NAME", Text(), "", "DNS name of the VPC endpoint of S3 stages"),
+        ParameterDefinition("STRICT_JSON_OUTPUT", Boolean(), False, "print JSON by the standard alone"),
+        ParameterDefinition("TIMESTAMP_DAY_IS_ALWAYS_24H", Boolean(), False, "a day that is added has 24 hours"),
+        ParameterDefinition("TIMESTAMP_INPUT_FORMAT", Text(), "AUTO", "how timestamps are read"),
+        ParameterDefinition(
+            "TIMESTAMP_TYPE_MAPPING",
+            choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ"),
+            "TIMESTAMP_NTZ",
+            "what TIMESTAMP stands for",
+        ),
+        ParameterDefinition("TIME_INPUT_FORMAT", Text(), "AUTO", "how times are read"),
+        ParameterDefinition("TIME_OUTPUT_FORMAT", Text(), "HH24:MI:SS", "how times are printed"),
+        ParameterDefinition("TRANSACTION_ABORT_ON_ERROR", Boolean(), False, "a failed statement ends its transaction"),
+        ParameterDefinition(
+            "TRANSACTION_DEFAULT_ISOLATION_LEVEL", choice("READ COMMITTED"), "READ COMMITTED", "isolation level"
+        ),
+        ParameterDefinition("TWO_DIGIT_CENTURY_START", Integer(1900, 2100), 1970, "first year of two digits"),
+        ParameterDefinition(
+            "UNSUPPORTED_DDL_ACTION", choice("IGNORE", "FAIL"), "IGNORE", "what becomes of unsupported DDL"
+        ),
+        ParameterDefinition("WEEK_OF_YEAR_POLICY", Integer(0, 1), 0, "how the weeks of a year are counted"),
+        ParameterDefinition("SEARCH_PATH", Text(), "$current, $public", "where unqualified names are looked for"),
+        ParameterDefinition(
+            "SIMULATED_DATA_SHARING_CONSUMER", Text(), "", "consumer whose view of shared data is shown"
+        ),
+        ParameterDefinition(
+            "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR", Boolean(), False, "show queries that failed", requires="AUDIT"
+        ),
+        ParameterDefinition(
+            "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR", Boolean(), False, "show errors of secure objects", requires="AUDIT"
+        ),
+        ParameterDefinition(
+            "PREVENT_UNLOAD_TO_INLINE_URL", Boolean(), False, "forbid unloading to URLs", only_role="ACCOUNTADMIN"
+        ),
+        ParameterDefinition(
+            "PREVENT_UNLOAD_TO_INTERNAL_STAGES",
+            Boolean(),
+            False,
+            "forbid unloading to internal stages",
+            only_role="ACCOUNTADMIN",
+        ),
+        ParameterDefinition("ALLOW_ID_TOKEN", Boolean(), False, "let clients keep tokens of browser log-ins"),
+        ParameterDefinition(
+            "CLIENT_ENCRYPTION_KEY_SIZE", Choice({"128": "128", "256": "256"}), "128", "bits of clients' keys"
+        ),
+        ParameterDefinition(
+            "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", Boolean(), False, "network policies govern stages"
+        ),
+        ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "encrypt old data anew every year"),
+        ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect log-ins to the identity provider"),
+        ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "refuse to grant privileges to users"),
+    )
+}
+
+SESSION_PARAMETERS = (
+    "ABORT_DETACHED_QUERY",
+    "AUTOCOMMIT",
+    "CLIENT_SESSION_KEEP_ALIVE",
+    "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY",
+    "CLIENT_TELEMETRY_ENABLED",
+    "DATE_OUTPUT_FORMAT",
+    "ENABLE_CONSOLE_OUTPUT",
+    "LOCK_TIMEOUT",
+    "LOG_LEVEL",
+    "METRIC_LEVEL",
+    "MULTI_STATEMENT_COUNT",
+    "NOORDER_SEQUENCE_AS_DEFAULT",
+    "QUERY_TAG",
+    "QUOTED_IDENTIFIERS_IGNORE_CASE",
+    "ROWS_PER_RESULTSET",
+    "STATEMENT_QUEUED_TIMEOUT_IN_SECONDS",
+    "STATEMENT_TIMEOUT_IN_SECONDS",
+    "TIMESTAMP_LTZ_OUTPUT_FORMAT",
+    "TIMESTAMP_NTZ_OUTPUT_FORMAT",
+    "TIMESTAMP_OUTPUT_FORMAT",
+    "TIMESTAMP_TZ_OUTPUT_FORMAT",
+    "TIMEZONE",
+    "TRACE_LEVEL",
+    "USE_CACHED_RESULT",
+    "WEEK_START",
+)
+"""Parameters that ALTER SESSION and logins can set."""
+
+STORED_SESSION_PARAMETERS = (
+    "BINARY_INPUT_FORMAT",
+    "BINARY_OUTPUT_FORMAT",
+    "CLIENT_MEMORY_LIMIT",
+    "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX",
+    "CLIENT_PREFETCH_THREADS",
+    "CLIENT_RESULT_CHUNK_SIZE",
+    "CLIENT_RESULT_COLUMN_CASE_INSENSITIVE",
+    "CLIENT_TIMESTAMP_TYPE_MAPPING",
+    "DATE_INPUT_FORMAT",
+    "ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION",
+    "ERROR_ON_NONDETERMINISTIC_MERGE",
+    "ERROR_ON_NONDETERMINISTIC_UPDATE",
+    "GEOGRAPHY_OUTPUT_FORMAT",
+    "GEOMETRY_OUTPUT_FORMAT",
+    "JDBC_TREAT_DECIMAL_AS_INT",
+    "JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC",
+    "JDBC_USE_SESSION_TIMEZONE",
+    "JSON_INDENT",
+    "JS_TREAT_INTEGER_AS_BIGINT",
+    "ODBC_TREAT_DECIMAL_AS_INT",
+    "S3_STAGE_VPCE_DNS_NAME",
+    "STRICT_JSON_OUTPUT",
+    "TIMESTAMP_DAY_IS_ALWAYS_24H",
+    "TIMESTAMP_INPUT_FORMAT",
+    "TIMESTAMP_TYPE_MAPPING",
+    "TIME_INPUT_FORMAT",
+    "TIME_OUTPUT_FORMAT",
+    "TRANSACTION_ABORT_ON_ERROR",
+    "TRANSACTION_DEFAULT_ISOLATION_LEVEL",
+    "TWO_DIGIT_CENTURY_START",
+    "UNSUPPORTED_DDL_ACTION",
+    "WEEK_OF_YEAR_POLICY",
+)
+"""Session parameters that can be stored on users and tasks. Sessions reject them, because they would have no effect."""
+
+USER_PARAMETERS = (
+    *SESSION_PARAMETERS,
+    *STORED_SESSION_PARAMETERS,
+    "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR",
+    "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR",
+    "LOG_EVENT_LEVEL",
+    "NETWORK_POLICY",
+    "PREVENT_UNLOAD_TO_INLINE_URL",
+    "PREVENT_UNLOAD_TO_INTERNAL_STAGES",
+    "SEARCH_PATH",
+    "SIMULATED_DATA_SHARING_CONSUMER",
+)
+"""Parameters that can be set on users."""
+
+STORAGE_PARAMETERS = (
+    "DATA_RETENTION_TIME_IN_DAYS",
+    "MAX_DATA_EXTENSION_TIME_IN_DAYS",
+    "EXTERNAL_VOLUME",
+    "CATALOG",
+    "REPLACE_INVALID_CHARACTERS",
+    "DEFAULT_DDL_COLLATION",
+    "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU",
+    "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU",
+    "STORAGE_SERIALIZATION_POLICY",
+    "LOG_LEVEL",
+    "LOG_EVENT_LEVEL",
+    "METRIC_LEVEL",
+    "TRACE_LEVEL",
+    "SUSPEND_TASK_AFTER_NUM_FAILURES",
+    "TASK_AUTO_RETRY_ATTEMPTS",
+    "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE",
+    "USER_TASK_TIMEOUT_MS",
+    "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS",
+    "SERVERLESS_TASK_MAX_STATEMENT_SIZE",
+    "SERVERLESS_TASK_MIN_STATEMENT_SIZE",
+    "QUOTED_IDENTIFIERS_IGNORE_CASE",
+    "ENABLE_CONSOLE_OUTPUT",
+)
+"""Parameters that schemas inherit from databases."""
+
+
+@dataclass(frozen=True)
+class EffectiveValue:
+    """A parameter's value and the kind of object it is set on. The level is empty for a default."""
+
+    value: Scalar
+    level: str
+
+
+def effective_value(catalog: Catalog, obj: CatalogObject, name: str) -> EffectiveValue:
+    """Return a parameter's value from the object, else from its nearest container, else the default."""
+    for ancestor in catalog.lineage(obj):
+        if name in ancestor.parameters:
+            return EffectiveValue(ancestor.parameters[name], ancestor.kind)
+    return EffectiveValue(PARAMETERS[name].default, "")

@@ -1,0 +1,1 @@
+"""Execution of statements and logins, with the journal, seeds and injected faults."""

@@ -1,0 +1,1 @@
+"""Warehouses, resource monitors and apps."""

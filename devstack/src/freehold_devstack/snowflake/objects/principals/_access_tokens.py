@@ -1,0 +1,307 @@
+"""ALTER USER actions and SHOW for programmatic access tokens.
+
+https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and related pages
+"""
+
+import uuid
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+
+from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
+from freehold_devstack.snowflake.catalog.context import MILLISECONDS_PER_DAY, MILLISECONDS_PER_MINUTE, Context
+from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, ObjectProperty
+from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
+from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
+from freehold_devstack.snowflake.sql.values import Boolean, Integer, ObjectReference, Scalar, Text, Value
+from freehold_devstack.snowflake.statements.ddl import parse_assignments, parse_unset, read_literals
+
+PRIVILEGE = "MODIFY PROGRAMMATIC AUTHENTICATION METHODS"
+"""Privilege required to manage another user's tokens."""
+
+_MAX_TOKENS = 15
+_EXPIRED_RETENTION_DAYS = 7
+_DEFAULT_ROTATION_HOURS = 24
+_MILLISECONDS_PER_HOUR = 60 * MILLISECONDS_PER_MINUTE
+
+_BYPASS = "MINS_TO_BYPASS_NETWORK_POLICY_REQUIREMENT"
+_SETTINGS = (
+    ObjectProperty("ROLE_RESTRICTION", ObjectReference("")),
+    ObjectProperty("DAYS_TO_EXPIRY", Integer(1, 365), 15),
+    ObjectProperty("DISABLED", Boolean(), False),
+    ObjectProperty(_BYPASS, Integer(1, 1440)),
+    ObjectProperty("COMMENT", Text()),
+    ObjectProperty("EXPIRE_ROTATED_TOKEN_AFTER_HOURS", Integer(0), _DEFAULT_ROTATION_HOURS),
+)
+_SETTINGS_BY_NAME: Mapping[str, ObjectProperty] = {setting.name: setting for setting in _SETTINGS}
+_ADD_SETTINGS = ("ROLE_RESTRICTION", "DAYS_TO_EXPIRY", _BYPASS, "COMMENT")
+_MODIFY_SETTINGS = ("DISABLED", _BYPASS, "COMMENT")
+_ROTATE_SETTINGS = ("EXPIRE_ROTATED_TOKEN_AFTER_HOURS",)
+
+StoredToken = Mapping[str, Value]
+
+
+def _tokens(context: Context, user: CatalogObject) -> dict[str, StoredToken]:
+    """Return a user's tokens by name, excluding expired ones past their retention."""
+    cutoff = context.now - _EXPIRED_RETENTION_DAYS * MILLISECONDS_PER_DAY
+    return {
+        name: as_mapping(token)
+        for name, token in as_mapping(user.properties.get(TOKENS)).items()
+        if _expiry(as_mapping(token)) > cutoff
+    }
+
+
+def _expiry(token: StoredToken) -> float:
+    end = token.get("EXPIRES_AT")
+    return end if isinstance(end, int) else float("inf")
+
+
+def _store(context: Context, user: CatalogObject, tokens: Mapping[str, StoredToken]) -> None:
+    context.catalog.update(user, replace(user, properties={**user.properties, TOKENS: dict(tokens)}))
+
+
+def _require_privilege(context: Context, user: CatalogObject) -> None:
+    if not context.is_self(user):
+        context.require(PRIVILEGE, user)
+
+
+def _new_secret() -> str:
+    return str(uuid.uuid4())
+
+
+def _session_user_name(context: Context) -> str | None:
+    return None if context.session.user is None else context.catalog[context.session.user].name
+
+
+def _parse_settings(parser: Parser, allowed: tuple[str, ...]) -> dict[str, Literal]:
+    literals = parse_assignments(parser, commas=True)
+    _check_names(literals, allowed)
+    return literals
+
+
+def _check_names(names: Mapping[str, object], allowed: tuple[str, ...]) -> None:
+    for name in names:
+        if name not in allowed:
+            raise errors.invalid_property(name, "PROGRAMMATIC_ACCESS_TOKEN")
+
+
+# --- Adding tokens ---
+
+
+def _parse_add(parser: Parser) -> AlterHandler:
+    if_not_exists = parser.accept("IF", "NOT", "EXISTS")
+    name = parser.identifier()
+    literals = _parse_settings(parser, _ADD_SETTINGS)
+
+    def act(context: Context, user: CatalogObject) -> ResultSet | None:
+        _require_privilege(context, user)
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in _ADD_SETTINGS}
+        given |= read_literals(context, _SETTINGS_BY_NAME, literals)
+        tokens = _tokens(context, user)
+        if name in tokens:
+            if if_not_exists:
+                return None
+            raise errors.already_exists(name)
+        _check_new(context, user, tokens, given)
+        secret = _new_secret()
+        expires = context.now + int(str(given["DAYS_TO_EXPIRY"])) * MILLISECONDS_PER_DAY
+        fields = {
+            "CREATED_ON": context.now,
+            "CREATED_BY": _session_user_name(context),
+            "EXPIRES_AT": expires,
+            "DISABLED": False,
+        }
+        _store(
+            context,
+            user,
+            {**tokens, name: {"SECRET": hash_secret(secret), **given, **fields, **_bypass_deadline(context, given)}},
+        )
+        return ResultSet((text("token_name"), text("token_secret")), [(name, secret)])
+
+    return act
+
+
+def _check_new(
+    context: Context, user: CatalogObject, tokens: Mapping[str, StoredToken], given: Mapping[str, Value]
+) -> None:
+    if sum(_expiry(token) > context.now for token in tokens.values()) >= _MAX_TOKENS:
+        raise errors.unnumbered(f"A user can have at most {_MAX_TOKENS} programmatic access tokens.")
+    role = given["ROLE_RESTRICTION"]
+    if role is None:
+        if user.properties["TYPE"] != "PERSON":
+            raise errors.unnumbered("ROLE_RESTRICTION is required for programmatic access tokens of service users.")
+        return
+    restricted = context.resolve(context.types["ROLE"], (str(role),), "ALTER")
+    if restricted.id not in context.catalog.inherited_roles(user.id):
+        raise errors.unnumbered(f"Role '{role}' is not granted to user '{user.name}'.")
+    if given[_BYPASS] is not None and user.properties["TYPE"] != "PERSON":
+        raise errors.unnumbered(f"{_BYPASS} can be set on tokens of persons only.")
+
+
+def _bypass_deadline(context: Context, given: Mapping[str, Value]) -> dict[str, Value]:
+    """Convert the network policy bypass from minutes to an end time. The original value is not stored."""
+    minutes = given.get(_BYPASS)
+    until = context.now + minutes * MILLISECONDS_PER_MINUTE if isinstance(minutes, int) else None
+    return {_BYPASS: until} if _BYPASS in given else {}
+
+
+# --- Changing tokens ---
+
+_TokenChange = Callable[[Context, CatalogObject, dict[str, StoredToken], str], ResultSet | None]
+"""Changes one token. Receives all of the user's tokens by name, and the name of the target."""
+
+
+def _parse_token_action(parse: Callable[[Parser], _TokenChange], parser: Parser) -> AlterHandler:
+    """Parse the rest of an action on an existing token."""
+    if_exists = parser.accept("IF", "EXISTS")
+    name = parser.identifier()
+    change = parse(parser)
+
+    def act(context: Context, user: CatalogObject) -> ResultSet | None:
+        _require_privilege(context, user)
+        tokens = _tokens(context, user)
+        if name in tokens:
+            return change(context, user, tokens, name)
+        if if_exists:
+            return None
+        raise errors.unnumbered(f"Programmatic access token {name} not found.")
+
+    return act
+
+
+def _parse_modify(parser: Parser) -> _TokenChange:
+    if parser.accept("RENAME", "TO"):
+        new_name = parser.identifier()
+        return lambda context, user, tokens, name: _rename(context, user, tokens, name, new_name)
+    literals: Mapping[str, Literal | None]
+    if parser.expect_one_of("SET", "UNSET") == "SET":
+        literals = _parse_settings(parser, _MODIFY_SETTINGS)
+        if not literals:
+            raise parser.unexpected()
+    else:
+        literals = parse_unset(parser)
+        _check_names(literals, _MODIFY_SETTINGS)
+
+    def change(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str) -> None:
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in literals}
+        assigned = {setting: literal for setting, literal in literals.items() if literal is not None}
+        given |= read_literals(context, _SETTINGS_BY_NAME, assigned)
+        _store(context, user, {**tokens, name: {**tokens[name], **given, **_bypass_deadline(context, given)}})
+
+    return change
+
+
+def _rename(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str, new_name: str) -> None:
+    if new_name in tokens:
+        raise errors.already_exists(new_name)
+    _store(context, user, {new_name if each == name else each: token for each, token in tokens.items()})
+
+
+def _parse_rotate(parser: Parser) -> _TokenChange:
+    literals = _parse_settings(parser, _ROTATE_SETTINGS)
+
+    def change(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str) -> ResultSet:
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in _ROTATE_SETTINGS} | read_literals(
+            context, _SETTINGS_BY_NAME, literals
+        )
+        old = tokens[name]
+        end = min(context.now + int(str(given[_ROTATE_SETTINGS[0]])) * _MILLISECONDS_PER_HOUR, _expiry(old))
+        rotated_name = f"{name}_ROTATED_{context.now}"
+        days = int(str(old.get("DAYS_TO_EXPIRY") or _SETTINGS_BY_NAME["DAYS_TO_EXPIRY"].default))
+        secret = _new_secret()
+        new = {
+            **old,
+            "SECRET": hash_secret(secret),
+            "CREATED_ON": context.now,
+            "EXPIRES_AT": context.now + days * MILLISECONDS_PER_DAY,
+        }
+        rotated = {**old, "EXPIRES_AT": int(end), "ROTATED_TO": name}
+        _store(context, user, {**tokens, name: new, rotated_name: rotated})
+        columns = (text("token_name"), text("token_secret"), text("rotated_token_name"))
+        return ResultSet(columns, [(name, secret, rotated_name)])
+
+    return change
+
+
+def _parse_remove(_parser: Parser) -> _TokenChange:
+    return lambda context, user, tokens, name: _store(
+        context, user, {each: token for each, token in tokens.items() if each != name}
+    )
+
+
+_PARSERS: Mapping[str, Callable[[Parser], AlterHandler]] = {
+    "ADD": _parse_add,
+    "MODIFY": partial(_parse_token_action, _parse_modify),
+    "ROTATE": partial(_parse_token_action, _parse_rotate),
+    "REMOVE": partial(_parse_token_action, _parse_remove),
+}
+
+ACTIONS = tuple(
+    AlterAction(f"{verb} {words}", parse, None)
+    for verb, parse in _PARSERS.items()
+    for words in ("PROGRAMMATIC ACCESS TOKEN", "PAT")
+)
+"""ALTER USER actions for tokens."""
+
+
+# --- SHOW ---
+
+_COLUMNS = (
+    text("name"), text("user_name"), text("role_restriction"), timestamp("expires_at"), text("status"), text("comment"),
+    timestamp("created_on"), text("created_by"), number("mins_to_bypass_network_policy_requirement"),
+    text("rotated_to"),
+)  # fmt: skip
+
+
+@dataclass(frozen=True)
+class ShowTokens:
+    """SHOW USER { PROGRAMMATIC ACCESS TOKENS | PATS } [FOR USER <user>]."""
+
+    user: Name = ()
+
+    @property
+    def form(self) -> StatementForm:
+        return StatementForm("SHOW", "USER PROGRAMMATIC ACCESS TOKENS", self.user)
+
+    def execute(self, context: Context) -> ResultSet:
+        user = resolve_user_or_self(context, self.user)
+        _require_privilege(context, user)
+        tokens = _tokens(context, user)
+        return ResultSet(_COLUMNS, [self._row(context, user, name, tokens[name]) for name in sorted(tokens)])
+
+    def _row(self, context: Context, user: CatalogObject, name: str, token: StoredToken) -> tuple[Scalar, ...]:
+        expired = _expiry(token) <= context.now
+        status = "EXPIRED" if expired else "DISABLED" if token.get("DISABLED") else "ACTIVE"
+        bypass_until = token.get(_BYPASS)
+        remaining_ms = bypass_until - context.now if isinstance(bypass_until, int) else 0
+        fields = {key: value for key, value in token.items() if value is None or isinstance(value, str | int)}
+        return (
+            name, user.name, fields.get("ROLE_RESTRICTION"), fields.get("EXPIRES_AT"), status, fields.get("COMMENT"),
+            fields.get("CREATED_ON"), fields.get("CREATED_BY"),
+            remaining_ms // MILLISECONDS_PER_MINUTE if remaining_ms > 0 else None, fields.get("ROTATED_TO"),
+        )  # fmt: skip
+
+
+def resolve_user_or_self(context: Context, name: Name) -> CatalogObject:
+    """Return the named user, or the session's user if `name` is empty.
+
+    Raises:
+        SqlError: 002003 for a missing user, 999999 if the session has no user.
+    """
+    if name:
+        return context.resolve(context.types["USER"], name, "SHOW")
+    if context.session.user is None:
+        raise errors.unnumbered("The session has no user.")
+    return context.catalog[context.session.user]
+
+
+def parse_for_user(parser: Parser) -> Name:
+    """Parse `[FOR USER <user>]`."""
+    return (parser.identifier(),) if parser.accept("FOR", "USER") else ()
+
+
+def parse_show_tokens(parser: Parser) -> Statement:
+    return ShowTokens(parse_for_user(parser))

@@ -1,0 +1,77 @@
+"""FUNCTION: https://docs.snowflake.com/en/sql-reference/sql/create-function and related pages."""
+
+from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause
+from freehold_devstack.snowflake.catalog.object_type import (
+    AccessRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
+from freehold_devstack.snowflake.catalog.show_columns import property_getter
+from freehold_devstack.snowflake.objects.routines.definition import (
+    ACTIONS,
+    CLAUSES,
+    MODIFIERS,
+    PARAMETERS,
+    after_rename,
+    keyword_action,
+    normalize_routine,
+    parse_body,
+    routine_properties,
+)
+from freehold_devstack.snowflake.objects.routines.description import (
+    always_no_column,
+    describe,
+    routine_show_columns,
+    yes_no,
+)
+from freehold_devstack.snowflake.objects.routines.signature import overload_key, parse_arguments
+from freehold_devstack.snowflake.sql.results import text
+from freehold_devstack.snowflake.sql.values import Scalar
+
+_COLUMNS = (
+    *routine_show_columns(ShowColumn(text("is_aggregate"), lambda _, obj: yes_no(bool(obj.properties["AGGREGATE"])))),
+    always_no_column("is_external_function"),
+    ShowColumn(text("language"), property_getter("LANGUAGE")),
+    ShowColumn(text("is_memoizable"), lambda _, obj: yes_no(bool(obj.properties["MEMOIZABLE"]))),
+    always_no_column("is_data_metric"),
+)
+
+# One sample row represents Snowflake's hundreds of built-in functions.
+_SQUARE_ROW: tuple[Scalar, ...] = (
+    None, "SQUARE", None, "Y", "N", "Y", 1, 1, "SQUARE(NUMBER(38,0)) RETURN NUMBER(38,0), SQUARE(FLOAT) RETURN FLOAT",
+    "Compute the square of the input expression.", None, "N", "N", "N", None, None, "N", "SQL", "N", "N",
+)  # fmt: skip
+
+TYPE = ObjectType(
+    kind="FUNCTION",
+    plural="FUNCTIONS",
+    container="SCHEMA",
+    overload=overload_key,
+    modifiers=(*MODIFIERS, Clause("AGGREGATE", "AGGREGATE")),
+    signature=parse_arguments,
+    clauses=(*CLAUSES, Clause("MEMOIZABLE", "MEMOIZABLE"), CustomClause("AS", parse_body, {"BODY": None})),
+    required=("RETURNS",),
+    properties=routine_properties("user-defined function"),
+    parameters=PARAMETERS,
+    parameters_in_create=False,
+    or_alter=True,
+    copies_grants=True,
+    access=AccessRules(
+        grantable=frozenset({"MONITOR", "USAGE"}),
+        describe="USAGE",
+        shown_to=frozenset({"USAGE"}),
+    ),
+    actions=(
+        *ACTIONS,
+        keyword_action("SET SECURE", "SECURE", value=True),
+        keyword_action("UNSET SECURE", "SECURE", value=False),
+    ),
+    show=ShowGrammar(_COLUMNS, names_missing_scope=True, truncates=True, has_user_form=True, built_in=(_SQUARE_ROW,)),
+    describe=describe,
+    lifecycle=LifecycleHooks(
+        normalize=normalize_routine,
+        after_rename=after_rename,
+    ),
+)

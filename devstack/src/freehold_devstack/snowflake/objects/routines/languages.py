@@ -1,0 +1,203 @@
+"""The properties, types and names that each handler language supports."""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.grammar import PropertyValues
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
+from freehold_devstack.snowflake.objects.routines.python_packages import SNOWPARK, package_name, resolve_packages
+from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.datatypes import DataType
+from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser, phrases
+from freehold_devstack.snowflake.sql.tokens import TokenKind, tokenize
+from freehold_devstack.snowflake.sql.values import InvalidValueError, Scalar, Value
+
+SQL, JAVASCRIPT, PYTHON = "SQL", "JAVASCRIPT", "PYTHON"
+_UNIMPLEMENTED_LANGUAGES = ("JAVA", "SCALA")
+
+_PYTHON_VERSIONS = ("3.10", "3.11", "3.12", "3.13", "3.14")
+_RETIRED_PYTHON_VERSIONS = ("3.8", "3.9")
+
+_UNSUPPORTED_TYPES: Mapping[str, frozenset[str]] = {
+    SQL: frozenset(),
+    JAVASCRIPT: frozenset({"NUMBER", "TIME", "DECFLOAT"}),
+    PYTHON: frozenset({"DECFLOAT"}),
+}
+"""SQL types that a language cannot represent."""
+
+_JAVASCRIPT_RESERVED_WORDS = frozenset(
+    phrases("""
+        await, break, case, catch, class, const, continue, debugger, default, delete, do, else, enum, export, extends,
+        false, finally, for, function, if, implements, import, in, instanceof, interface, let, new, null, package,
+        private, protected, public, return, static, super, switch, this, throw, true, try, typeof, var, void, while,
+        with, yield
+    """)
+)
+
+
+def parse_language(parser: Parser) -> PropertyValues:
+    """Parse the name after LANGUAGE.
+
+    Raises:
+        SqlError: 001003 for an unknown language, 000002 for an unimplemented one.
+    """
+    language = parser.expect_one_of(SQL, JAVASCRIPT, PYTHON, *_UNIMPLEMENTED_LANGUAGES)
+    if language in _UNIMPLEMENTED_LANGUAGES:
+        raise errors.unsupported(f"LANGUAGE {language}")
+    return {"LANGUAGE": language}
+
+
+@dataclass(frozen=True)
+class RuntimeVersion:
+    """A runtime version, written as a string or a number."""
+
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Scalar:
+        """Return the version as a string."""
+        if literal.kind not in {TokenKind.STRING, TokenKind.NUMBER}:
+            raise InvalidValueError
+        return literal.value
+
+
+# --- Properties ---
+
+
+def check_properties(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
+    """Reject properties that are unsupported, missing or invalid for the routine's language.
+
+    Args:
+        given: Properties that the statement specifies.
+
+    Raises:
+        SqlError: 001420 or 001423 for an unsupported property. 001422 for an invalid version. 002003 for a missing
+            referenced object. 391525, 391528 or 391531 for Python. 999999 for a missing property.
+    """
+    if routine.properties["LANGUAGE"] == PYTHON:
+        _check_python(context, routine)
+    else:
+        _check_inline(str(routine.properties["LANGUAGE"]), given)
+    if routine.properties["BODY"] is None and not (routine.properties["LANGUAGE"] == PYTHON and _imports(routine)):
+        raise errors.unnumbered(f"{routine.kind.capitalize()} {routine.name} has no body.")
+
+
+def _check_inline(language: str, given: frozenset[str]) -> None:
+    """Reject handler and dependency properties for a language whose body is the whole program."""
+    if "IMPORTS" in given:
+        raise errors.feature_not_enabled("imports", "dependency import list")
+    if "RUNTIME_VERSION" in given:
+        raise errors.invalid_property("RUNTIME_VERSION", "FUNCTION")
+    if "HANDLER" in given:
+        raise errors.handler_not_allowed(language)
+    for name in ("PACKAGES", "ARTIFACT_REPOSITORY", "EXTERNAL_ACCESS_INTEGRATIONS", "SECRETS"):
+        if name in given:
+            raise errors.invalid_property(name, "FUNCTION")
+
+
+def _check_python(context: Context, routine: CatalogObject) -> None:
+    properties = routine.properties
+    _check_imports(context, _imports(routine))
+    version, packages = properties["RUNTIME_VERSION"], as_strings(properties["PACKAGES"])
+    if version is None:
+        raise errors.unnumbered("Property 'runtime_version' must be specified", prefix="")
+    if version not in {*_PYTHON_VERSIONS, *_RETIRED_PYTHON_VERSIONS}:
+        raise errors.invalid_property_value(str(version), "RUNTIME_VERSION")
+    if properties["HANDLER"] is None:
+        raise errors.unnumbered("Property 'handler' must be specified", prefix="")
+    if version in _RETIRED_PYTHON_VERSIONS:
+        raise errors.runtime_retired("Python", str(version), _PYTHON_VERSIONS[0])
+    check_references(context, properties)
+    if context.current("WAREHOUSE") is None:
+        raise errors.python_warehouse(routine.kind)
+    if routine.kind == "PROCEDURE" and SNOWPARK not in map(package_name, packages):
+        raise errors.unnumbered(f"PACKAGES of a Python procedure must include '{SNOWPARK}'.")
+    resolve_packages(packages)
+
+
+def check_altered_properties(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
+    """Check the properties that ALTER sets.
+
+    Raises:
+        SqlError: 001420 for an unsupported property, 002003 for a missing referenced object.
+    """
+    if routine.properties["LANGUAGE"] != PYTHON:
+        _check_inline(str(routine.properties["LANGUAGE"]), given)
+    check_references(context, routine.properties)
+
+
+def check_references(context: Context, properties: Mapping[str, Value]) -> None:
+    """Check that referenced repositories, external access integrations and secrets are in the seed.
+
+    Raises:
+        SqlError: 002003.
+    """
+    if (repository := properties["ARTIFACT_REPOSITORY"]) is not None:
+        context.require_provided("ARTIFACT REPOSITORY", _name(repository))
+    for integration in as_strings(properties["EXTERNAL_ACCESS_INTEGRATIONS"]):
+        context.require_provided("INTEGRATION", (integration,))
+    secrets = properties["SECRETS"]
+    for secret in as_mapping(secrets).values():
+        context.require_provided("SECRET", _name(secret))
+
+
+def _name(value: Value) -> Name:
+    return as_strings(value)
+
+
+# --- Imports ---
+
+_IDENTIFIER_PATTERN = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
+_STAGED_FILE_PATTERN = re.compile(
+    rf"@(?:~|%{_IDENTIFIER_PATTERN}|(?P<stage>{_IDENTIFIER_PATTERN}(?:\.{_IDENTIFIER_PATTERN}){{0,2}}))/(?P<path>.+)"
+)
+
+
+def _imports(routine: CatalogObject) -> tuple[str, ...]:
+    return as_strings(routine.properties["IMPORTS"])
+
+
+def _check_imports(context: Context, imports: Iterable[str]) -> None:
+    """Check that the imported locations are on readable stages. The existence of the files cannot be checked."""
+    files: set[str] = set()
+    for location in imports:
+        match = _STAGED_FILE_PATTERN.fullmatch(location)
+        if match is None:
+            raise errors.invalid_property_value(location, "IMPORTS")
+        if match["stage"] is not None:
+            name = Parser(tokenize(match["stage"])).name(parts=3)
+            stage = context.resolve_reference("STAGE", name, "CREATE")
+            if not any(context.authorizer.has_privilege(each, stage, primary_only=True) for each in ("READ", "USAGE")):
+                raise context.insufficient("READ", stage)
+        file = match["path"].rpartition("/")[2]
+        if file in files:
+            raise errors.unnumbered(f"File '{file}' is imported more than once.")
+        files.add(file)
+
+
+# --- Types and names ---
+
+
+def check_types(language: str, arguments: Iterable[SignatureArgument], returns: ReturnType) -> None:
+    """Reject argument types and scalar return types that the language does not support."""
+    types: list[DataType] = [argument.type for argument in arguments]
+    for type_ in types if returns.type is None else [*types, returns.type]:
+        if type_.base in _UNSUPPORTED_TYPES[language]:
+            text = f"Language {language} does not support type '{type_}' for argument or return type."
+            raise errors.unnumbered(text, prefix="")
+
+
+def check_names(language: str, routine: str, arguments: Iterable[SignatureArgument]) -> None:
+    """Reject routine and argument names that are invalid in JavaScript, where they become identifiers."""
+    if language != JAVASCRIPT:
+        return
+    if not _is_javascript_identifier(routine):
+        raise errors.unnumbered(f"Invalid UDF function name: '{routine}'", prefix="")
+    if invalid := [argument.name for argument in arguments if not _is_javascript_identifier(argument.name)]:
+        raise errors.unnumbered(f"Invalid argument name(s): '{', '.join(invalid)}'", prefix="")
+
+
+def _is_javascript_identifier(name: str) -> bool:
+    return name.replace("$", "_").isidentifier() and name not in _JAVASCRIPT_RESERVED_WORDS

@@ -1,0 +1,101 @@
+"""Validation of the syntax, references and result types of SQL function bodies."""
+
+from collections.abc import Iterable, Sequence
+
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.relations.columns import read_columns
+from freehold_devstack.snowflake.objects.routines.calls import check_function_call
+from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument, format_declared_type
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.bodies import OutputColumn, parse_expression, parse_query
+from freehold_devstack.snowflake.sql.datatypes import DataType
+from freehold_devstack.snowflake.sql.parser import Name, qualify
+from freehold_devstack.snowflake.sql.tokens import tokenize
+
+_BLOCK_START_KEYWORDS = ("BEGIN", "DECLARE")
+
+_MAX_LENGTH_TYPES = {"VARCHAR": "VARCHAR(134217728)", "BINARY": "BINARY(67108864)"}
+"""Names that error messages use for types declared without a length."""
+
+
+def check_function_body(
+    context: Context, function: CatalogObject, body: str, arguments: Sequence[SignatureArgument], returns: ReturnType
+) -> None:
+    """Reject a body that does not compile or does not match the return type.
+
+    Raises:
+        SqlError: 001003 if it is neither an expression nor a query. 000002 for a Snowflake Scripting block. 000904,
+            002003, 002140, 002141 or 003001 for a bad reference. 090207 for a wrong result type. 999999 for a wrong
+            column count.
+    """
+    inputs = [OutputColumn(argument.name, argument.type) for argument in arguments]
+    first = tokenize(body)[0]
+    if first.value in _BLOCK_START_KEYWORDS:
+        raise errors.unsupported("Snowflake Scripting in a SQL function")
+    if returns.is_table or first.value in {"SELECT", "WITH"}:
+        actual = _query_outputs(context, function, body, inputs)
+    else:
+        actual = (OutputColumn("", _expression_type(context, function, body, inputs)),)
+    _check_columns(actual, returns)
+
+
+def _expression_type(
+    context: Context, function: CatalogObject, body: str, inputs: Iterable[OutputColumn]
+) -> DataType | None:
+    expression, container = parse_expression(body), _container(context, function)
+    for called in expression.functions:
+        check_function_call(context, qualify(called, container))
+    relations = read_columns(context, (qualify(table, container) for table in expression.tables))
+    return expression.type(inputs, relations, container)
+
+
+def _query_outputs(
+    context: Context, function: CatalogObject, body: str, inputs: Iterable[OutputColumn]
+) -> tuple[OutputColumn, ...]:
+    query, container = parse_query(body), _container(context, function)
+    return query.outputs(
+        read_columns(context, (qualify(table, container) for table in query.tables)), container, inputs
+    )
+
+
+def _container(context: Context, function: CatalogObject) -> Name:
+    """Return the function's database and schema, in which its body resolves names."""
+    return context.catalog.path(function)[:-1]
+
+
+# --- Result types ---
+
+
+def _check_columns(actual: Sequence[OutputColumn], returns: ReturnType) -> None:
+    if returns.type is not None:
+        if len(actual) > 1:
+            row = ", ".join(str(output.type or "VARIANT") for output in actual)
+            raise errors.return_type(_type_name_for_errors(returns.type), f"ROW({row})")
+        _check_type(returns.type, actual[0].type)
+        return
+    if len(actual) != len(returns.columns):
+        raise errors.return_columns(len(returns.columns), len(actual))
+    for (name, declared), output in zip(returns.columns, actual, strict=True):
+        _check_type(declared, output.type, name)
+
+
+def _check_type(declared: DataType, actual: DataType | None, column: str | None = None) -> None:
+    """Require matching types, except that FLOAT converts to NUMBER. A type that cannot be inferred passes."""
+    if (
+        actual is None
+        or _type_family(declared) == _type_family(actual)
+        or (declared.base, actual.base) == ("NUMBER", "FLOAT")
+    ):
+        return
+    raise errors.return_type(_type_name_for_errors(declared), str(actual), column)
+
+
+def _type_family(type_: DataType) -> str:
+    # The timestamp variant of an expression cannot be inferred.
+    return "TIMESTAMP" if type_.base.startswith("TIMESTAMP") else type_.base
+
+
+def _type_name_for_errors(type_: DataType) -> str:
+    text = format_declared_type(type_)
+    return _MAX_LENGTH_TYPES.get(text, text)

@@ -1,0 +1,361 @@
+"""VIEW: https://docs.snowflake.com/en/sql-reference/sql/create-view and related pages."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from freehold_devstack.snowflake.catalog.access import OWNERSHIP
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.grammar import (
+    AlterAction,
+    AlterHandler,
+    Clause,
+    CustomClause,
+    ObjectProperty,
+    PropertyValues,
+    UnsetForbidden,
+)
+from freehold_devstack.snowflake.catalog.object_type import (
+    AccessRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
+from freehold_devstack.snowflake.catalog.show_columns import (
+    COMMENT,
+    CREATED_ON,
+    DATABASE_NAME,
+    NAME,
+    OWNER,
+    OWNER_ROLE_TYPE,
+    SCHEMA_NAME,
+)
+from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.relations import data_metrics, other_policies, row_access, unsupported
+from freehold_devstack.snowflake.objects.relations.column_changes import alter_columns
+from freehold_devstack.snowflake.objects.relations.column_governance import (
+    ColumnChange,
+    attach_governance,
+    parse_attachment,
+    parse_column_governance,
+    policy_argument_columns,
+)
+from freehold_devstack.snowflake.objects.relations.columns import (
+    COLUMNS,
+    RelationColumn,
+    check_unique,
+    columns_of,
+    describe_columns,
+    serialize_column,
+    to_output_columns,
+    with_columns,
+)
+from freehold_devstack.snowflake.objects.routines.calls import check_function_call
+from freehold_devstack.snowflake.objects.tables.table import TABLE_PRIVILEGES, TEMPORARY_MODIFIERS
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.bodies import BodyOrigin, OutputColumn, Query, parse_query
+from freehold_devstack.snowflake.sql.datatypes import DataType
+from freehold_devstack.snowflake.sql.errors import SqlError
+from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name, qualify
+from freehold_devstack.snowflake.sql.results import ResultSet, text
+from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text, Value
+
+_QUERY = "AS"
+"""Property that holds the query and the original statement text."""
+
+_FALLBACK_TYPE = DataType("VARIANT")
+"""Column type used when the type cannot be inferred from the query."""
+
+
+# --- Parsing ---
+
+
+def _parse_columns(parser: Parser) -> PropertyValues:
+    """Parse the optional column list."""
+    columns = parser.parenthesized_list_of(lambda: _parse_column(parser)) if parser.at("(") else []
+    check_unique(column.name for column in columns)
+    return {COLUMNS: tuple(map(serialize_column, columns))}
+
+
+def _parse_column(parser: Parser) -> RelationColumn:
+    column = RelationColumn(parser.identifier(), _FALLBACK_TYPE)
+    while True:
+        if column.comment is None and parser.accept("COMMENT"):
+            column = replace(column, comment=parser.string())
+        elif (attached := parse_attachment(parser, column)) is not None:
+            column = attached
+        else:
+            return column
+
+
+def _parse_query(parser: Parser) -> PropertyValues:
+    start = parser.token
+    values: dict[str, Value] = {
+        "query": parser.rest(),
+        "statement": parser.statement,
+        "line": start.line,
+        "position": start.position,
+        "fold_quoted": parser.fold_quoted,
+    }
+    _parse_stored_query(values)
+    return {_QUERY: values}
+
+
+def _parse_stored_query(values: Mapping[str, Any]) -> Query:
+    origin = BodyOrigin(values["line"], values["position"])
+    return parse_query(values["query"], origin, fold_quoted=values["fold_quoted"])
+
+
+# --- Query columns ---
+
+
+def view_query(view: CatalogObject) -> Query:
+    values: Any = view.properties[_QUERY]
+    return _parse_stored_query(values)
+
+
+def _container(context: Context, view: CatalogObject) -> Name:
+    """Return the view's database and schema. Names in its query resolve there, not in the session's schema."""
+    return () if view.parent is None else context.catalog.path(context.catalog[view.parent])
+
+
+def _source_paths(view: CatalogObject, container: Name) -> Iterable[Name]:
+    return (qualify(name, container) for name in view_query(view).tables)
+
+
+def _check_function_calls(context: Context, view: CatalogObject) -> None:
+    """Check that the called functions exist and that the creating role may call them.
+
+    Raises:
+        SqlError: See `check_function_call`.
+    """
+    for function in view_query(view).functions:
+        check_function_call(context, qualify(function, _container(context, view)))
+
+
+def _resolve_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
+    """Resolve the tables and views that a new view reads.
+
+    Raises:
+        SqlError: 002003 for a missing source, 003001 if the primary role lacks SELECT.
+    """
+    container, sources = _container(context, view), {}
+    for path in _source_paths(view, container):
+        if view.properties["RECURSIVE"] and path == (*container, view.name):
+            sources[path] = view
+            continue
+        sources[path] = context.resolve_relation(path, "SELECT")
+        context.require("SELECT", sources[path], primary_only=True)
+    return sources
+
+
+def _query_outputs(
+    context: Context, view: CatalogObject, sources: Mapping[Name, CatalogObject]
+) -> tuple[OutputColumn, ...]:
+    relations = {path: to_output_columns(columns_of(source)) for path, source in sources.items()}
+    return view_query(view).outputs(relations, _container(context, view))
+
+
+def _build_columns(context: Context, view: CatalogObject, produced: Sequence[OutputColumn]) -> list[RelationColumn]:
+    """Return the view's columns, named by its column list or else by its query."""
+    declared = columns_of(view)
+    if not declared:
+        if any(not output.name for output in produced) or view.properties["RECURSIVE"]:
+            raise errors.unnumbered("Missing column specification")
+        return [RelationColumn(output.name, output.type or _FALLBACK_TYPE) for output in produced]
+    if len(declared) != len(produced):
+        raise errors.view_columns(context.format_path(view), len(declared), len(produced))
+    return [
+        replace(column, type=output.type or _FALLBACK_TYPE) for column, output in zip(declared, produced, strict=True)
+    ]
+
+
+# --- CREATE and ALTER ---
+
+
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    existing = context.catalog.get(draft.id)
+    if _QUERY not in given:
+        return _apply_alter(context, draft, given)
+    if "OR ALTER" in given:
+        _check_create_or_alter(draft, given)
+    other_policies.check_policies_exist(context, draft)
+    columns = _build_columns(context, draft, _query_outputs(context, draft, _resolve_sources(context, draft)))
+    _check_function_calls(context, draft)
+    check_unique(column.name for column in columns)
+    if existing is not None:
+        return _apply_create_or_alter(existing, draft, columns, given)
+    return row_access.attach_declared_policy(
+        context, with_columns(draft, attach_governance(context, draft, columns, columns))
+    )
+
+
+def _check_create_or_alter(draft: CatalogObject, given: frozenset[str]) -> None:
+    """Reject policies and tags in CREATE OR ALTER VIEW, even if the view is new."""
+    attached = any(column.masking_policy or column.tagging for column in columns_of(draft))
+    if attached or row_access.ROW_ACCESS_POLICY in given:
+        raise errors.unsupported("CREATE OR ALTER VIEW with a policy or a tag")
+
+
+def _apply_create_or_alter(
+    existing: CatalogObject, draft: CatalogObject, columns: Sequence[RelationColumn], given: frozenset[str]
+) -> CatalogObject:
+    """Apply CREATE OR ALTER, preserving policies and tags."""
+    existing_columns = {column.name: column for column in columns_of(existing)}
+    names = [column.name for column in columns]
+    if [name for name in names if name in existing_columns] != [name for name in existing_columns if name in names]:
+        raise errors.unnumbered("CREATE OR ALTER VIEW can't reorder columns.")
+    if dropped := sorted(policy_argument_columns(existing) - {*names}):
+        raise errors.unnumbered(f"Cannot drop column '{dropped[0]}' which is associated with one or more policies.")
+    merged = [
+        replace(column, masking_policy=old.masking_policy, projection_policy=old.projection_policy, tags=old.tags)
+        if (old := existing_columns.get(column.name)) is not None
+        else column
+        for column in columns
+    ]
+    tracking = (draft if "CHANGE_TRACKING" in given else existing).properties["CHANGE_TRACKING"]
+    return with_columns(replace(draft, properties={**draft.properties, "CHANGE_TRACKING": tracking}), merged)
+
+
+def _apply_alter(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    """Apply ALTER VIEW SET or UNSET of a single property. Change tracking propagates to the sources."""
+    if len(given) > 1:
+        raise errors.unnumbered("The properties of a view are set one by one.")
+    if "CHANGE_TRACKING" in given:
+        _set_change_tracking(context, view, enabled=bool(view.properties["CHANGE_TRACKING"]))
+    return view
+
+
+def _set_change_tracking(context: Context, view: CatalogObject, *, enabled: bool) -> None:
+    for source in _resolve_sources(context, view).values():
+        if source.id == view.id:
+            continue
+        context.require(OWNERSHIP, source)
+        if source.kind == view.kind:
+            _set_change_tracking(context, source, enabled=enabled)
+        context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": enabled}))
+
+
+def _secure_action(keywords: str, *, secure: bool) -> AlterAction:
+    def parse(_parser: Parser) -> AlterHandler:
+        def act(context: Context, view: CatalogObject) -> None:
+            context.catalog.update(view, replace(view, properties={**view.properties, "SECURE": secure}))
+
+        return act
+
+    return AlterAction(keywords, parse)
+
+
+def _parse_column_changes(parser: Parser) -> AlterHandler:
+    """Parse `[COLUMN] <name> { SET | UNSET } { MASKING POLICY | TAG } … [, …]` after ALTER or MODIFY."""
+    return alter_columns(parser.list_of(lambda: _parse_column_change(parser)), owner_only=False)
+
+
+def _parse_column_change(parser: Parser) -> tuple[str, ColumnChange]:
+    parser.accept("COLUMN")
+    name = parser.identifier()
+    change = parse_column_governance(parser, name)
+    if change is None:
+        raise parser.unexpected()
+    return name, change
+
+
+# --- DESCRIBE and SHOW ---
+
+
+def _describe(context: Context, view: CatalogObject) -> ResultSet:
+    """Compile and describe the view. Fails if its sources are no longer compatible."""
+    name = context.format_path(view)
+    try:
+        produced = _query_outputs(context, view, view_sources(context, view))
+    except SqlError as error:
+        raise errors.view_expansion(name, error) from None
+    declared = columns_of(view)
+    if len(declared) != len(produced):
+        raise errors.view_columns(name, len(declared), len(produced))
+    return describe_columns(context, declared)
+
+
+def view_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
+    """Return the tables and views that a view reads, regardless of the session's privileges."""
+    sources = {}
+    for path in _source_paths(view, _container(context, view)):
+        obj: CatalogObject | None = context.catalog.account
+        for namespace, part in zip(("DATABASE", "SCHEMA", view.namespace), path, strict=True):
+            obj = None if obj is None else context.catalog.find(namespace, part, obj.id)
+        if obj is None:
+            raise context.missing("OBJECT", format_name(path))
+        sources[path] = obj
+    return sources
+
+
+def _statement_text(context: Context, view: CatalogObject) -> Scalar:
+    """Return the original statement. Only the owner sees it for a secure view."""
+    values: Any = view.properties[_QUERY]
+    hidden = view.properties["SECURE"] and not context.authorizer.owns(view)
+    return "" if hidden else str(values["statement"])
+
+
+def _flag_column(name: str) -> ShowColumn:
+    return ShowColumn(text(f"is_{name.lower()}"), lambda _, view: "true" if view.properties.get(name) else "false")
+
+
+_COLUMNS = (
+    CREATED_ON,
+    NAME,
+    ShowColumn(text("reserved"), lambda *_: ""),
+    ShowColumn(text("kind"), lambda *_: "VIEW"),
+    DATABASE_NAME,
+    SCHEMA_NAME,
+    OWNER,
+    COMMENT,
+    ShowColumn(text("text"), _statement_text),
+    _flag_column("SECURE"),
+    _flag_column("MATERIALIZED"),
+    OWNER_ROLE_TYPE,
+    ShowColumn(text("change_tracking"), lambda _, obj: "ON" if obj.properties["CHANGE_TRACKING"] else "OFF"),
+)
+_TERSE_COLUMNS = (*_COLUMNS[:2], *_COLUMNS[3:6])
+
+TYPE = ObjectType(
+    kind="VIEW",
+    plural="VIEWS",
+    container="SCHEMA",
+    namespace="TABLE",
+    modifiers=(Clause("SECURE", "SECURE", alterable=True), Clause("RECURSIVE", "RECURSIVE"), *TEMPORARY_MODIFIERS),
+    signature=_parse_columns,
+    clauses=(
+        CustomClause(_QUERY, _parse_query),
+        *row_access.CLAUSES,
+        *other_policies.VIEW_CLAUSES,
+        *unsupported.VIEW_CLAUSES,
+    ),
+    required=(_QUERY,),
+    properties=(
+        ObjectProperty("COMMENT", Text(), default="", unset=""),
+        ObjectProperty("CHANGE_TRACKING", Boolean(), default=False, unset=UnsetForbidden()),
+    ),
+    access=AccessRules(
+        grantable=TABLE_PRIVILEGES | {"VIEW EXPANDED QUERY PROFILE"},
+        describe=None,
+    ),
+    actions=(
+        _secure_action("SET SECURE", secure=True),
+        _secure_action("UNSET SECURE", secure=False),
+        AlterAction("ALTER", _parse_column_changes, None),
+        AlterAction("MODIFY", _parse_column_changes, None),
+        *row_access.ACTIONS,
+        *other_policies.VIEW_ACTIONS,
+        *data_metrics.VIEW_ACTIONS,
+        *unsupported.VIEW_ACTIONS,
+    ),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, starts_with=True, limit=True),
+    describe=_describe,
+    relation=True,
+    or_alter=True,
+    copies_grants=True,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
+    ),
+)

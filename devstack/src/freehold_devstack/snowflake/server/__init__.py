@@ -1,0 +1,1 @@
+"""The HTTP protocol of Snowflake's drivers, and the control API."""

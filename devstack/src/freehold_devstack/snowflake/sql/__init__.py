@@ -1,0 +1,1 @@
+"""Snowflake's SQL dialect: tokens, parser, data types, results and errors."""

@@ -1,1 +1,0 @@
-"""Stage properties, validation, directory tables and DESCRIBE output."""

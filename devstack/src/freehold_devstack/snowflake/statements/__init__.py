@@ -1,0 +1,1 @@
+"""Statements that are derived from the declaration of an object type."""

@@ -1,0 +1,101 @@
+"""Registry of the functions that SELECT can call. Defines the context functions, and object types register others."""
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.sql.datatypes import DataType, data_type
+from freehold_devstack.snowflake.sql.results import Cell
+
+VERSION = "10.37.0"
+"""The result of CURRENT_VERSION()."""
+
+
+@dataclass(frozen=True)
+class ScalarFunction:
+    """A scalar function.
+
+    Attributes:
+        call: Computes the result from the arguments.
+        has_side_effects: Whether a call changes the account.
+    """
+
+    name: str
+    type: DataType
+    call: Callable[[Context, tuple[Cell, ...]], Cell]
+    min_args: int = 0
+    max_args: int = 0
+    has_side_effects: bool = False
+
+
+@dataclass(frozen=True)
+class TableFunction:
+    """An INFORMATION_SCHEMA function, called with `SELECT ... FROM TABLE(...)`.
+
+    Attributes:
+        columns: Names of the result columns, which are all strings.
+        signatures: The accepted lists of argument names.
+        rows: Computes the rows from the arguments, keyed by name.
+        named: Whether arguments are passed by name rather than by position.
+    """
+
+    name: str
+    columns: tuple[str, ...]
+    signatures: tuple[tuple[str, ...], ...]
+    rows: Callable[[Context, Mapping[str, str]], list[tuple[str | None, ...]]]
+    named: bool = False
+
+
+FUNCTIONS: dict[str, ScalarFunction] = {}
+TABLE_FUNCTIONS: dict[str, TableFunction] = {}
+"""The registered table functions, by unqualified name."""
+
+
+def register(*functions: ScalarFunction | TableFunction) -> None:
+    """Register functions. An object type calls this in the module that declares it."""
+    for function in functions:
+        if isinstance(function, ScalarFunction):
+            FUNCTIONS[function.name] = function
+        else:
+            TABLE_FUNCTIONS[function.name] = function
+
+
+def _secondary_roles(context: Context) -> str:
+    if context.session.secondary == "NONE":
+        return json.dumps({"roles": "", "value": ""}, separators=(",", ":"))
+    active = (context.catalog[each] for each in context.authorizer.secondary - {context.session.role})
+    roles = sorted(role.name for role in active if role.kind == "ROLE")
+    value = "ALL" if context.session.secondary == "ALL" else ",".join(roles)
+    return json.dumps({"roles": ",".join(roles), "value": value}, separators=(",", ":"))
+
+
+def _current_user(context: Context) -> str | None:
+    return None if context.session.user is None else context.catalog[context.session.user].name
+
+
+def _without_arguments(value: Callable[[Context], Cell]) -> Callable[[Context, tuple[Cell, ...]], Cell]:
+    return lambda context, _: value(context)
+
+
+def _register_context_functions() -> None:
+    string_functions: Mapping[str, Callable[[Context], str | None]] = {
+        "CURRENT_ACCOUNT": lambda context: context.identity.locator,
+        "CURRENT_ACCOUNT_NAME": lambda context: context.identity.name,
+        "CURRENT_DATABASE": lambda context: context.current_name("DATABASE"),
+        "CURRENT_ORGANIZATION_NAME": lambda context: context.identity.organization,
+        "CURRENT_REGION": lambda context: context.identity.region,
+        "CURRENT_ROLE": lambda context: context.current_name("ROLE"),
+        "CURRENT_SCHEMA": lambda context: context.current_name("SCHEMA"),
+        "CURRENT_SECONDARY_ROLES": _secondary_roles,
+        "CURRENT_SESSION": lambda context: str(context.session.id),
+        "CURRENT_USER": _current_user,
+        "CURRENT_VERSION": lambda _: VERSION,
+        "CURRENT_WAREHOUSE": lambda context: context.current_name("WAREHOUSE"),
+    }
+    for name, value in string_functions.items():
+        register(ScalarFunction(name, data_type("VARCHAR"), _without_arguments(value)))
+    register(ScalarFunction("CURRENT_TIMESTAMP", data_type("TIMESTAMP_LTZ(3)"), lambda context, _: context.now))
+
+
+_register_context_functions()

@@ -1,0 +1,188 @@
+"""GRANT and REVOKE of privileges on existing objects."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
+from freehold_devstack.snowflake.statements.grants import records, shares
+from freehold_devstack.snowflake.statements.grants.forms import grant_form, revoke_form
+from freehold_devstack.snowflake.statements.grants.grantees import SHARE, USER, Grantee
+from freehold_devstack.snowflake.statements.grants.privileges import (
+    IMPORTED,
+    READ,
+    USAGE,
+    WRITE,
+    check_grantee,
+    check_kind,
+    check_stage,
+    find_grantor,
+    grantable_privileges,
+    is_reserved_to_roles,
+    revocable_grants,
+)
+from freehold_devstack.snowflake.statements.grants.securables import AllObjects, ExistingSecurable
+
+_NO_BULK_GRANTS = frozenset({"PIPE", "TAG", "MASKING_POLICY"})
+
+
+@dataclass(frozen=True)
+class _PrivilegeStatement:
+    """Fields shared by GRANT and REVOKE. Empty `privileges` means ALL."""
+
+    privileges: Sequence[str]
+    securable: ExistingSecurable
+    grantee: Grantee
+
+    def _effective_privileges(self, context: Context, obj: CatalogObject) -> list[str]:
+        """Return the privileges for one object, with ALL expanded. IMPORTED PRIVILEGES is stored as USAGE."""
+        if self.privileges:
+            return [USAGE if privilege == IMPORTED else privilege for privilege in self.privileges]
+        all_privileges = sorted(grantable_privileges(context, obj))
+        return (
+            all_privileges
+            if self.grantee.kind != USER
+            else [each for each in all_privileges if not is_reserved_to_roles(each)]
+        )
+
+    def _check_bulk(self, verb: str) -> None:
+        if isinstance(self.securable, AllObjects) and self.securable.kind in _NO_BULK_GRANTS:
+            raise errors.bulk_restricted(verb, self.securable.kind, self.grantee.kind)
+
+    def _affected_result(self, objects: int) -> ResultSet:
+        return status(f"Statement executed successfully. {objects} objects affected.")
+
+
+@dataclass(frozen=True)
+class GrantPrivileges(_PrivilegeStatement):
+    """GRANT <privileges> ON <securable> TO <grantee> [WITH GRANT OPTION]."""
+
+    grant_option: bool
+
+    @property
+    def form(self) -> StatementForm:
+        return grant_form(self.privileges, self.securable, self.grantee, grant_option=self.grant_option)
+
+    def execute(self, context: Context) -> ResultSet:
+        self._check_bulk("grant")
+        check_kind(self.privileges, self.securable)
+        objects = self.securable.resolve(context, "GRANT")
+        grantee = self.grantee.resolve(context, "GRANT")
+        if grantee.kind == SHARE:
+            shares.check_form(context, grantee, self.securable, self.privileges)
+        denied: set[str] = set()
+        permitted = False
+        for obj in objects:
+            denied_on_object = self._grant(context, obj, grantee)
+            permitted |= len(denied_on_object) < len(self._effective_privileges(context, obj))
+            denied |= denied_on_object
+        if denied:
+            raise errors.grant_partial(denied) if permitted else errors.grant_denied()
+        return self._affected_result(len(objects)) if isinstance(self.securable, AllObjects) else DONE
+
+    def _grant(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
+        """Grant on one object and return the privileges that the session may not grant."""
+        requested = self._effective_privileges(context, obj)
+        check_imported(context, obj, self.privileges, "Grant")
+        check_stage(context, obj, requested)
+        check_grantee(context, obj, grantee, requested)
+        if (
+            obj.kind == "STAGE"
+            and WRITE in requested
+            and READ not in {*requested, *_held_privileges(context, obj, grantee)}
+        ):
+            raise errors.unnumbered("READ must be granted on an internal stage before WRITE.")
+        denied = set()
+        for privilege in sorted(requested, key=lambda each: (each != USAGE, each)):
+            grantor_id = find_grantor(context, obj, privilege)
+            if grantor_id is None:
+                denied.add(privilege)
+                continue
+            if grantee.kind == SHARE:
+                shares.check_shareable(context, grantee, obj, privilege)
+            grant = Grant(privilege, obj.id, grantee.id, grantor_id, context.now, grant_option=self.grant_option)
+            records.add_grant(context, grant)
+        return denied
+
+
+@dataclass(frozen=True)
+class RevokePrivileges(_PrivilegeStatement):
+    """REVOKE [GRANT OPTION FOR] <privileges> ON <securable> FROM <grantee> [RESTRICT | CASCADE]."""
+
+    option_only: bool
+    cascade: bool
+
+    @property
+    def form(self) -> StatementForm:
+        return revoke_form(
+            self.privileges, self.securable, self.grantee, option_only=self.option_only, cascade=self.cascade
+        )
+
+    def execute(self, context: Context) -> ResultSet:
+        self._check_bulk("revoke")
+        check_kind(self.privileges, self.securable)
+        objects = self.securable.resolve(context, "REVOKE")
+        grantee = self.grantee.resolve(context, "REVOKE")
+        denied: set[str] = set()
+        outcomes: list[records.RevokeCounts] = []
+        permitted = False
+        for obj in objects:
+            check_imported(context, obj, self.privileges, "Revoke")
+            check_stage(context, obj, self.privileges)
+            denied_on_object = self._denied_privileges(context, obj, grantee)
+            permitted |= len(denied_on_object) < len(self._effective_privileges(context, obj))
+            denied |= denied_on_object
+            outcomes.append(self._revoke(context, obj, grantee, denied_on_object))
+        if denied:
+            raise errors.revoke_partial(denied) if permitted else errors.revoke_denied()
+        if skipped := sum(outcome.skipped for outcome in outcomes):
+            raise errors.dependents_skipped(sum(outcome.revoked for outcome in outcomes), skipped)
+        return self._affected_result(sum(outcome.revoked > 0 for outcome in outcomes))
+
+    def _denied_privileges(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
+        """Return the privileges that the session may not revoke, because it neither granted them nor may grant them."""
+        revocable_privileges = {
+            grant.privilege for grant in revocable_grants(context, obj, _grants_to_grantee(context, obj, grantee))
+        }
+        return {
+            privilege
+            for privilege in self._effective_privileges(context, obj)
+            if privilege not in revocable_privileges and find_grantor(context, obj, privilege) is None
+        }
+
+    def _revoke(
+        self, context: Context, obj: CatalogObject, grantee: CatalogObject, denied: set[str]
+    ) -> records.RevokeCounts:
+        requested = set(self._effective_privileges(context, obj)) - denied
+        held = _held_privileges(context, obj, grantee)
+        if obj.kind == "STAGE" and READ in requested and WRITE in held - requested and not self.option_only:
+            raise errors.unnumbered("WRITE must be revoked on an internal stage before READ.")
+        grants = [grant for grant in _grants_to_grantee(context, obj, grantee) if grant.privilege in requested]
+        to_revoke = revocable_grants(context, obj, grants)
+        outcome = records.revoke_grants(context, obj, to_revoke, option_only=self.option_only, cascade=self.cascade)
+        if grantee.kind == SHARE and obj.kind == "DATABASE" and USAGE in requested:
+            shares.revoke_database(context, grantee, obj)
+        return outcome
+
+
+def _grants_to_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject) -> list[Grant]:
+    return [grant for grant in context.catalog.grants_on(obj) if grant.to == grantee.id]
+
+
+def _held_privileges(context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
+    return {grant.privilege for grant in _grants_to_grantee(context, obj, grantee)}
+
+
+def check_imported(context: Context, obj: CatalogObject, privileges: Sequence[str], verb: str) -> None:
+    """Check that IMPORTED PRIVILEGES is used on imported databases only, and that nothing else is granted on them."""
+    imported = any(shares.is_imported(ancestor) for ancestor in context.catalog.lineage(obj))
+    wants_imported = IMPORTED in privileges
+    if imported and obj.kind != "DATABASE":
+        raise errors.imported_object(verb)
+    if imported and not wants_imported:
+        raise errors.imported_database()
+    if wants_imported and not imported:
+        raise errors.wrong_privilege(obj.kind, IMPORTED)

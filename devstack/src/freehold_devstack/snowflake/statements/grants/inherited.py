@@ -1,0 +1,86 @@
+"""Inherited grants: privileges on all current and future objects of a kind in an account, database or schema."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.store import Grant
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Parser
+from freehold_devstack.snowflake.sql.results import DONE, ResultSet
+from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, ROLE, Grantee, parse_grantee
+from freehold_devstack.snowflake.statements.grants.privileges import (
+    check_grantee,
+    check_kind,
+    default_grantor,
+    manages_grants,
+    parse_privileges,
+)
+from freehold_devstack.snowflake.statements.grants.securables import AllObjects, parse_securable
+
+_PREPOSITIONS = {"GRANT": "TO", "REVOKE": "FROM"}
+
+
+def inherited_grants_enabled(context: Context) -> bool:
+    """Return True if the account has enabled inherited grants."""
+    return context.parameter(context.catalog.account, "FEATURE_RBAC_INHERITED_GRANTS").value == "ENABLED"
+
+
+def is_inherited(grant: Grant) -> bool:
+    """Return True for an inherited grant. These are stored among a container's future grants."""
+    return (grant.future or "").startswith(INHERITED)
+
+
+@dataclass(frozen=True)
+class InheritedGrantStatement:
+    """{ GRANT | REVOKE } INHERITED <privileges> ON ALL <plural> IN <scope> { TO | FROM } [DATABASE] ROLE <role>."""
+
+    verb: str
+    privileges: Sequence[str]
+    objects: AllObjects
+    grantee: Grantee
+
+    @property
+    def form(self) -> StatementForm:
+        clause = f"{INHERITED}{', '.join(self.privileges) or 'ALL'} ON {self.objects}"
+        return StatementForm(self.verb, "", (), f"{clause} {_PREPOSITIONS[self.verb]} {self.grantee}")
+
+    def execute(self, context: Context) -> ResultSet:
+        if not inherited_grants_enabled(context):
+            raise errors.unsupported("INHERITED GRANTS")
+        check_kind(self.privileges, self.objects)
+        container = self.objects.scope.resolve(context, self.verb)
+        grantee = self.grantee.resolve(context, self.verb)
+        if not manages_grants(context):
+            raise errors.grant_denied() if self.verb == "GRANT" else errors.revoke_denied()
+        check_grantee(context, container, grantee, ())
+        kind, grantor_id, catalog = (
+            INHERITED + self.objects.object_type.kind,
+            default_grantor(context, container),
+            context.catalog,
+        )
+        existing = {
+            grant.privilege: grant
+            for grant in catalog.future_grants(container)
+            if (grant.future, grant.to) == (kind, grantee.id)
+        }
+        for privilege in sorted({*self.privileges} or self.objects.privileges):
+            if self.verb == "GRANT" and privilege not in existing:
+                catalog.grant(Grant(privilege, container.id, grantee.id, grantor_id, context.now, future=kind))
+            elif self.verb == "REVOKE" and privilege in existing:
+                catalog.revoke(existing[privilege])
+        return DONE
+
+
+def parse_inherited(verb: str, parser: Parser, types: TypeRegistry) -> Statement:
+    """Parse the rest of GRANT INHERITED or REVOKE INHERITED."""
+    start = parser.token
+    privileges = parse_privileges(parser, types)
+    objects = parse_securable(parser, types, in_account=True)
+    if OWNERSHIP in privileges or not isinstance(objects, AllObjects):
+        raise parser.unexpected(start)
+    parser.expect(_PREPOSITIONS[verb])
+    return InheritedGrantStatement(verb, privileges, objects, parse_grantee(parser, ROLE, DATABASE_ROLE))

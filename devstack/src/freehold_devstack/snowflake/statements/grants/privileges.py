@@ -1,0 +1,160 @@
+"""Privilege parsing, the privileges valid on each object, and the rules for choosing the grantor."""
+
+from collections.abc import Collection, Iterable
+
+from freehold_devstack.snowflake.catalog.access import ACCOUNT_PRIVILEGES, OWNERSHIP, RESERVED_TO_ACCOUNTADMIN
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, CatalogObject, Grant
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Parser
+from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, ROLE, SHARE, USER
+from freehold_devstack.snowflake.statements.grants.securables import ExistingSecurable, FutureObjects
+
+IMPORTED = "IMPORTED PRIVILEGES"
+REFERENCE_USAGE = "REFERENCE_USAGE"
+READ, WRITE, USAGE = "READ", "WRITE", "USAGE"
+
+_RENAMED_PRIVILEGES = {"CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
+
+_CLASS_PRIVILEGES = frozenset(
+    f"CREATE SNOWFLAKE.{name}" for name in ("CORE.BUDGET", "ML.ANOMALY_DETECTION", "ML.CLASSIFICATION", "ML.FORECAST")
+)
+"""Schema privileges for creating class instances: https://docs.snowflake.com/en/sql-reference/snowflake-db-classes"""
+
+
+def parse_privileges(parser: Parser, types: TypeRegistry) -> list[str]:
+    """Parse the privilege list before ON. Return an empty list for ALL.
+
+    Raises:
+        SqlError: 001003 at the first word of an unknown privilege, 999999 if OWNERSHIP is listed with others.
+    """
+    if parser.accept("ALL"):
+        parser.accept("PRIVILEGES")
+        return []
+    listed = parser.list_of(lambda: _parse_class_privilege(parser) or parser.expect_any(types.grantable))
+    privileges = [_RENAMED_PRIVILEGES.get(privilege, privilege) for privilege in listed]
+    if OWNERSHIP in privileges and len(privileges) > 1:
+        raise errors.unnumbered("Cannot specify OWNERSHIP in privilege list.", prefix="")
+    return privileges
+
+
+def _parse_class_privilege(parser: Parser) -> str | None:
+    if not parser.at("CREATE", "SNOWFLAKE"):
+        return None
+    first = parser.advance()
+    privilege = f"CREATE {'.'.join(parser.name(parts=3))}"
+    if privilege not in _CLASS_PRIVILEGES:
+        raise parser.unexpected(first)
+    return privilege
+
+
+def check_kind(privileges: Iterable[str], securable: ExistingSecurable | FutureObjects) -> None:
+    """Raise 003008 for a privilege that the object kind does not have."""
+    is_policy = securable.kind.endswith("_POLICY") and securable.kind != "NETWORK_POLICY"
+    kind = "POLICY" if is_policy else securable.kind
+    special = {"DATABASE": frozenset({IMPORTED, REFERENCE_USAGE}), "SCHEMA": _CLASS_PRIVILEGES}.get(securable.kind, ())
+    for privilege in privileges:
+        if privilege not in securable.privileges and privilege not in special:
+            raise errors.wrong_privilege(kind, privilege)
+
+
+def grantable_privileges(context: Context, obj: CatalogObject) -> frozenset[str]:
+    """Return the privileges that ALL expands to on this object. OWNERSHIP is excluded."""
+    if obj.id == ACCOUNT_ID:
+        return ACCOUNT_PRIVILEGES
+    privileges = context.types[obj.kind].access.grantable
+    if obj.kind != "STAGE":
+        return privileges
+    return privileges - ({READ, WRITE} if obj.properties.get("URL") else {USAGE})
+
+
+def check_stage(context: Context, obj: CatalogObject, privileges: Iterable[str]) -> None:
+    """Raise 003038 for a privilege that does not apply to an internal or external stage."""
+    for privilege in privileges:
+        if obj.kind == "STAGE" and privilege not in grantable_privileges(context, obj):
+            raise errors.stage_privilege(privilege, "external" if obj.properties.get("URL") else "internal")
+
+
+def check_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject, privileges: Collection[str]) -> None:
+    """Reject privileges that this kind of grantee cannot receive.
+
+    https://docs.snowflake.com/en/sql-reference/sql/grant-privilege, grant-privilege-user
+    """
+    if grantee.kind == DATABASE_ROLE and grantee.parent not in {
+        ancestor.id for ancestor in context.catalog.lineage(obj)
+    }:
+        raise errors.unnumbered(
+            f"Database role '{context.format_path(grantee)}' can only be granted privileges on its database and the "
+            "objects in it."
+        )
+    if REFERENCE_USAGE in privileges and grantee.kind != SHARE:
+        raise errors.unnumbered(f"Privilege '{REFERENCE_USAGE}' can only be granted to a share.")
+    if grantee.kind != USER:
+        return
+    if context.parameter(context.catalog.account, "DISABLE_USER_PRIVILEGE_GRANTS").value:
+        raise errors.unnumbered("Granting privileges to users is disabled in this account.")
+    for privilege in privileges:
+        if is_reserved_to_roles(privilege):
+            raise errors.unnumbered(f"Privilege '{privilege}' can't be granted to a user.")
+
+
+def is_reserved_to_roles(privilege: str) -> bool:
+    """Return True if the privilege cannot be granted to a user."""
+    return privilege.split(maxsplit=1)[0] in {"CREATE", OWNERSHIP}
+
+
+# --- Grantors ---
+
+
+def managed_schema(context: Context, obj: CatalogObject) -> CatalogObject | None:
+    """Return the object's managed access schema, or None. Its owner controls grants instead of the object's owner."""
+    schema = None if obj.parent is None else context.catalog[obj.parent]
+    return schema if schema is not None and schema.properties.get("MANAGED ACCESS") else None
+
+
+def manages_grants(context: Context) -> bool:
+    return context.authorizer.has_account_privilege("MANAGE GRANTS")
+
+
+def default_grantor(context: Context, obj: CatalogObject) -> int:
+    """Return the grantor recorded for MANAGE GRANTS: the object's owner, or ACCOUNTADMIN for system objects."""
+    if obj.owner is not None:
+        return obj.owner
+    accountadmin = context.catalog.find(ROLE, "ACCOUNTADMIN")
+    if accountadmin is None:
+        raise context.missing(ROLE, "ACCOUNTADMIN")
+    return accountadmin.id
+
+
+def find_grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
+    """Return the role to record as grantor, or None if the session may not grant the privilege.
+
+    https://docs.snowflake.com/en/sql-reference/sql/show-grants#usage-notes
+    """
+    authority, schema = context.authorizer, managed_schema(context, obj)
+    if obj.id == ACCOUNT_ID and privilege in RESERVED_TO_ACCOUNTADMIN:
+        return default_grantor(context, obj) if context.has_role("ACCOUNTADMIN") else None
+    if schema is not None and authority.owns(schema):
+        return schema.owner
+    if schema is None and authority.owns(obj):
+        return obj.owner
+    if schema is None:
+        for grant in context.catalog.grants_on(obj):
+            if grant.privilege == privilege and grant.grant_option and grant.to in authority.roles:
+                return grant.to
+    return default_grantor(context, obj) if manages_grants(context) else None
+
+
+def revocable_grants(context: Context, obj: CatalogObject, grants: Iterable[Grant]) -> list[Grant]:
+    """Return the grants that the session may revoke.
+
+    These are the grants made by its roles, or all grants with MANAGE GRANTS. System grants are never revocable.
+    """
+    schema = managed_schema(context, obj)
+    may_revoke_all = manages_grants(context) or (schema is not None and context.authorizer.owns(schema))
+    return [
+        grant
+        for grant in grants
+        if grant.by is not None and (may_revoke_all or (schema is None and grant.by in context.authorizer.roles))
+    ]

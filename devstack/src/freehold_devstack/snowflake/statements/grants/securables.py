@@ -1,0 +1,186 @@
+"""Targets of a GRANT: the account, one object, or all or future objects of a kind in a container."""
+
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.access import ACCOUNT_PRIVILEGES
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.object_type import ObjectType
+from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import KeywordTable, Name, Parser, format_name
+from freehold_devstack.snowflake.sql.tokens import TokenKind
+from freehold_devstack.snowflake.sql.unsupported import UNIMPLEMENTED_TYPES, UnimplementedType
+from freehold_devstack.snowflake.statements.ddl import (
+    UNSUPPORTED_KINDS,
+    ObjectTarget,
+    parse_name,
+    parse_target,
+    parse_type,
+)
+from freehold_devstack.snowflake.statements.listing import objects_in
+
+_KNOWN_KINDS = KeywordTable({kind: kind for kind in UNSUPPORTED_KINDS})
+_UNIMPLEMENTED_PLURALS = KeywordTable({each.plural: each for each in UNIMPLEMENTED_TYPES.values()})
+
+
+@dataclass(frozen=True)
+class AccountSecurable:
+    """ON ACCOUNT."""
+
+    kind = "ACCOUNT"
+    privileges = ACCOUNT_PRIVILEGES
+
+    def __str__(self) -> str:
+        return self.kind
+
+    def resolve(self, context: Context, _verb: str) -> list[CatalogObject]:
+        return [context.catalog.account]
+
+
+@dataclass(frozen=True)
+class ObjectSecurable:
+    """ON <kind> <name>."""
+
+    target: ObjectTarget
+
+    def __str__(self) -> str:
+        return f"{self.target.object_type.kind} {self.target}"
+
+    @property
+    def kind(self) -> str:
+        """The kind as SHOW GRANTS prints it."""
+        return self.target.object_type.securable
+
+    @property
+    def privileges(self) -> frozenset[str]:
+        """The privileges of the kind, excluding OWNERSHIP."""
+        return self.target.object_type.access.grantable
+
+    def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
+        """Return the object. TABLE and VIEW are interchangeable.
+
+        Raises:
+            SqlError: See `Context.resolve`.
+        """
+        if self.target.object_type.relation:
+            return [context.resolve_relation(self.target.name, verb, self.target.object_type.kind)]
+        return [self.target.resolve(context, verb)]
+
+
+@dataclass(frozen=True)
+class GrantScope:
+    """IN { DATABASE | SCHEMA } <name>."""
+
+    object_type: ObjectType
+    name: Name
+
+    def __str__(self) -> str:
+        return f"IN {self.object_type.kind} {format_name(self.name)}"
+
+    def resolve(self, context: Context, verb: str) -> CatalogObject:
+        return context.resolve(self.object_type, self.name, verb)
+
+
+@dataclass(frozen=True)
+class AccountScope:
+    """IN ACCOUNT. Valid only for inherited grants."""
+
+    def __str__(self) -> str:
+        return "IN ACCOUNT"
+
+    def resolve(self, context: Context, _verb: str) -> CatalogObject:
+        return context.catalog.account
+
+
+@dataclass(frozen=True)
+class BulkSecurable:
+    """Base of ON ALL and ON FUTURE: an object type and a container."""
+
+    object_type: ObjectType | UnimplementedType
+    scope: GrantScope | AccountScope
+
+    @property
+    def kind(self) -> str:
+        """The kind as SHOW GRANTS prints it."""
+        return self.object_type.securable
+
+    @property
+    def privileges(self) -> frozenset[str]:
+        """The privileges of the type, excluding OWNERSHIP."""
+        if isinstance(self.object_type, UnimplementedType):
+            return self.object_type.grantable
+        return self.object_type.access.grantable
+
+
+@dataclass(frozen=True)
+class AllObjects(BulkSecurable):
+    """ON ALL <plural> IN { DATABASE | SCHEMA } <name>. Covers existing objects only."""
+
+    def __str__(self) -> str:
+        return f"ALL {self.object_type.plural} {self.scope}"
+
+    def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
+        """Return the visible objects, ordered by container and name. Temporary and system objects are excluded."""
+        root = self.scope.resolve(context, verb)
+        if isinstance(self.object_type, UnimplementedType):
+            return []
+        return [
+            obj
+            for obj in objects_in(context, self.object_type, root)
+            if obj.owner is not None and not context.is_temporary(obj) and context.can_see(obj)
+        ]
+
+
+@dataclass(frozen=True)
+class FutureObjects(BulkSecurable):
+    """ON FUTURE <plural> IN { DATABASE | SCHEMA } <name>."""
+
+    def __str__(self) -> str:
+        return f"FUTURE {self.object_type.plural} {self.scope}"
+
+
+ExistingSecurable = AccountSecurable | ObjectSecurable | AllObjects
+Securable = ExistingSecurable | FutureObjects
+
+
+def parse_securable(parser: Parser, types: TypeRegistry, *, in_account: bool = False) -> Securable:
+    """Parse the ON clause, up to TO or FROM. `in_account` allows ALL ... IN ACCOUNT.
+
+    Raises:
+        SqlError: 001003, 000002 for an unimplemented kind, 999999 for an unknown kind.
+    """
+    parser.expect("ON")
+    if parser.accept("ACCOUNT"):
+        return AccountSecurable()
+    if parser.accept("ALL"):
+        return AllObjects(*_parse_bulk(parser, types, in_account=in_account))
+    if parser.accept("FUTURE"):
+        return FutureObjects(*_parse_bulk(parser, types))
+    if parser.token.kind is TokenKind.WORD and not at_kind(parser, types):
+        raise errors.unnumbered(f"Object type or Class '{parser.token.value}' does not exist or not authorized.")
+    return ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
+
+
+def at_kind(parser: Parser, types: TypeRegistry) -> bool:
+    """Return True if the next tokens name an object type, implemented or not."""
+    return types.at_type(parser) or parser.at_any(_KNOWN_KINDS)
+
+
+def _parse_bulk(
+    parser: Parser, types: TypeRegistry, *, in_account: bool = False
+) -> tuple[ObjectType | UnimplementedType, GrantScope | AccountScope]:
+    plural = parser.token
+    implemented = types.parse(parser, plural=True, creating=False)
+    object_type = implemented or parser.accept_any(_UNIMPLEMENTED_PLURALS) or parse_type(parser, types, plural=True)
+    # Schemas cannot be nested.
+    kinds: tuple[str, ...] = ("DATABASE", "SCHEMA")
+    if isinstance(object_type, ObjectType):
+        if object_type.container not in kinds or object_type.kind == "DATABASE ROLE":
+            raise parser.unexpected(plural)
+        kinds = ("DATABASE",) if object_type.container == "DATABASE" else kinds
+    parser.expect("IN")
+    if in_account and parser.accept("ACCOUNT"):
+        return object_type, AccountScope()
+    container = types[parser.expect_one_of(*kinds)]
+    return object_type, GrantScope(container, parse_name(parser, container, types))

@@ -1,0 +1,381 @@
+"""All variants of SHOW GRANTS.
+
+https://docs.snowflake.com/en/sql-reference/sql/show-grants
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from itertools import filterfalse
+
+from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, PUBLIC_DATABASE_ROLES
+from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.store import PUBLIC, ROLE_KINDS, CatalogObject, Grant
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Parser, format_name
+from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text, timestamp
+from freehold_devstack.snowflake.sql.unsupported import UNIMPLEMENTED_TYPES
+from freehold_devstack.snowflake.sql.values import Scalar
+from freehold_devstack.snowflake.statements.ddl import parse_name, parse_target, parse_type
+from freehold_devstack.snowflake.statements.grants.grantees import (
+    DATABASE_ROLE,
+    ROLE,
+    SHARE,
+    USER,
+    Grantee,
+    parse_grantee,
+)
+from freehold_devstack.snowflake.statements.grants.inherited import inherited_grants_enabled, is_inherited
+from freehold_devstack.snowflake.statements.grants.privileges import (
+    REFERENCE_USAGE,
+    USAGE,
+    managed_schema,
+    manages_grants,
+)
+from freehold_devstack.snowflake.statements.grants.securables import (
+    AccountSecurable,
+    GrantScope,
+    ObjectSecurable,
+    at_kind,
+)
+from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
+
+UNQUALIFIED_GRANTEES_BUNDLE = "2026_06"
+"""From this bundle on, SHOW GRANTS OF DATABASE ROLE omits the database from grantees that are database roles."""
+
+_COMMON_COLUMNS = (
+    timestamp("created_on"), text("privilege"), text("granted_on"), text("name"), text("granted_to"),
+    text("grantee_name"), text("grant_option"), text("granted_by"),
+)  # fmt: skip
+_ON_COLUMNS = (*_COMMON_COLUMNS, text("granted_by_role_type"))
+_INHERITANCE_COLUMN_NAMES = ("is_inherited", "inherited_from", "inherited_from_database", "inherited_from_schema")
+_NOT_INHERITED: dict[str, Scalar] = {**dict.fromkeys(_INHERITANCE_COLUMN_NAMES, ""), "is_inherited": "false"}
+_TO_USER_COLUMNS = (*_COMMON_COLUMNS[:4], text("role"), *_COMMON_COLUMNS[4:])
+_OF_COLUMNS = (timestamp("created_on"), text("role"), text("granted_to"), text("grantee_name"), text("granted_by"))
+_OF_SHARE_COLUMNS = (timestamp("created_on"), text("share"), *_OF_COLUMNS[2:])
+_FUTURE_COLUMNS = (
+    timestamp("created_on"), text("privilege"), text("grant_on"), text("name"), text("grant_to"),
+    text("grantee_name"), text("grant_option"),
+)  # fmt: skip
+
+_SortKey = tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class _GrantRow:
+    """One row of SHOW GRANTS. Ownership is also shown as a grant."""
+
+    context: Context
+    grant: Grant
+
+    @property
+    def obj(self) -> CatalogObject:
+        return self.context.catalog[self.grant.on]
+
+    @property
+    def grantee(self) -> CatalogObject:
+        return self.context.catalog[self.grant.to]
+
+    @property
+    def granted_on(self) -> str:
+        kind = self.obj.kind if self.grant.future is None else self.grant.future.removeprefix(INHERITED)
+        object_type = self.context.types.get(kind) or UNIMPLEMENTED_TYPES.get(kind)
+        return kind if object_type is None else object_type.securable
+
+    @property
+    def name(self) -> str:
+        path = self.context.format_path(self.obj)
+        return path if self.grant.future is None else f"{path}.<{self.granted_on}>"
+
+    @property
+    def grantee_name(self) -> str:
+        name = format_name((self.grantee.name,))
+        return f"{self.context.identity.locator}.{name}" if self.grantee.kind == SHARE else name
+
+    @property
+    def grant_option(self) -> bool:
+        """The grant option as shown. Always False for objects in a managed access schema."""
+        is_managed = self.grant.future is None and managed_schema(self.context, self.obj) is not None
+        return self.grant.grant_option and not is_managed
+
+    def cells(self) -> dict[str, Scalar]:
+        """Return the values by column name, covering all SHOW GRANTS variants."""
+        grantor = None if self.grant.by is None else self.context.catalog[self.grant.by]
+        kind = self.grantee.kind.replace(" ", "_")
+        return {
+            "created_on": self.grant.created_on,
+            "privilege": self.grant.privilege,
+            "granted_on": self.granted_on,
+            "grant_on": self.granted_on,
+            "name": self.name,
+            "granted_to": kind,
+            "grant_to": kind,
+            "grantee_name": self.grantee_name,
+            "grant_option": str(self.grant_option).lower(),
+            "granted_by": "" if grantor is None else format_name((grantor.name,)),
+            "granted_by_role_type": "" if grantor is None else grantor.kind.replace(" ", "_"),
+            "role": self.name if self.obj.kind == ROLE else None,
+            **self._inheritance_cells(),
+        }
+
+    def _inheritance_cells(self) -> dict[str, Scalar]:
+        if not is_inherited(self.grant):
+            return _NOT_INHERITED
+        path = () if self.obj.parent is None else self.context.catalog.path(self.obj)
+        values = ("true", self.obj.kind, *path, "", "")
+        return {**dict(zip(_INHERITANCE_COLUMN_NAMES, values, strict=False)), "name": ""}
+
+
+def _ownership_grants(obj: CatalogObject) -> list[Grant]:
+    if obj.owner is None:
+        return []
+    return [Grant(OWNERSHIP, obj.id, obj.owner, obj.owner, obj.created_on, grant_option=True)]
+
+
+def _sorted_rows(
+    context: Context, grants: Iterable[Grant], sort_key: Callable[[_GrantRow], _SortKey]
+) -> list[_GrantRow]:
+    """Return sorted rows for grants whose object and grantee still exist. REFERENCE_USAGE is never shown."""
+    is_live = context.catalog.is_live
+    rows = [_GrantRow(context, grant) for grant in grants if grant.privilege != REFERENCE_USAGE]
+    return sorted((row for row in rows if is_live(row.obj) and is_live(row.grantee)), key=sort_key)
+
+
+def _result_from_cells(columns: tuple[ResultColumn, ...], cells: Iterable[Mapping[str, Scalar]]) -> ResultSet:
+    return ResultSet(columns, [tuple(row[column.name] for column in columns) for row in cells])
+
+
+def _result_from_grants(
+    context: Context,
+    columns: tuple[ResultColumn, ...],
+    grants: Iterable[Grant],
+    sort_key: Callable[[_GrantRow], _SortKey],
+) -> ResultSet:
+    return _result_from_cells(columns, [row.cells() for row in _sorted_rows(context, grants, sort_key)])
+
+
+@dataclass(frozen=True)
+class ShowGrants:
+    """A SHOW GRANTS statement.
+
+    Attributes:
+        clause: The text after SHOW GRANTS, used in the statement's form.
+        query: Returns the rows before LIMIT is applied.
+    """
+
+    clause: str
+    query: Callable[[Context], ResultSet]
+    limit: int | None = None
+
+    @property
+    def form(self) -> StatementForm:
+        limit = "" if self.limit is None else f" LIMIT {self.limit}"
+        return StatementForm("SHOW", "GRANTS", (), f"{self.clause}{limit}".strip())
+
+    def execute(self, context: Context) -> ResultSet:
+        result = self.query(context)
+        return ResultSet(result.columns, result.rows[: self.limit])
+
+
+# --- SHOW GRANTS ON ---
+
+
+def _managed_access_grants(obj: CatalogObject) -> list[Grant]:
+    """Return the implicit MANAGE GRANTS that the owner of a managed access schema holds on it."""
+    if obj.owner is None or not obj.properties.get("MANAGED ACCESS"):
+        return []
+    return [Grant("MANAGE GRANTS", obj.id, obj.owner, obj.owner, obj.created_on)]
+
+
+def _query_grants_on(resolve_object: Callable[[Context], CatalogObject]) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        obj = resolve_object(context)
+        grants = [
+            grant
+            for grant in context.catalog.grants_on(obj)
+            # Grants of an account role to users appear only in SHOW GRANTS OF.
+            if obj.kind != ROLE or context.catalog[grant.to].kind != USER
+        ]
+        return _result_from_grants(
+            context,
+            _ON_COLUMNS,
+            (*_ownership_grants(obj), *_managed_access_grants(obj), *grants),
+            lambda row: (row.grantee.name, row.grant.privilege),
+        )
+
+    return query
+
+
+def _parse_on(parser: Parser, types: TypeRegistry) -> tuple[str, Callable[[Context], ResultSet]]:
+    if parser.accept("ACCOUNT"):
+        return "ON ACCOUNT", _query_grants_on(lambda context: AccountSecurable().resolve(context, "SHOW")[0])
+    if not at_kind(parser, types):
+        name = parser.name(parts=3)
+        return f"ON {format_name(name)}", _query_grants_on(lambda context: context.resolve_relation(name, "SHOW"))
+    securable = ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
+    return f"ON {securable}", _query_grants_on(lambda context: securable.resolve(context, "SHOW")[0])
+
+
+# --- SHOW GRANTS TO and OF ---
+
+
+def _resolve_principal(context: Context, grantee: Grantee) -> CatalogObject:
+    """Resolve the role, user or share whose grants are shown.
+
+    Raises:
+        SqlError: 002003 for a role or share that the session cannot resolve, 003001 for another user.
+    """
+    principal = grantee.resolve(context, "SHOW")
+    authority = context.authorizer
+    if principal.id == context.session.user or principal.id in authority.roles or authority.owns(principal):
+        return principal
+    if manages_grants(context) or (grantee.kind != USER and context.can_see(principal)):
+        return principal
+    if grantee.kind == USER:
+        raise context.insufficient(OWNERSHIP, principal)
+    raise context.missing(grantee.kind, context.format_path(principal))
+
+
+def _by_kind_and_name(row: _GrantRow) -> _SortKey:
+    return (row.granted_on, row.name, row.grant.privilege)
+
+
+def _query_grants_to(grantee: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, grantee)
+        return _show_grants_to(context, principal)
+
+    return query
+
+
+def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
+    catalog = context.catalog
+    owned = catalog.owned_by(grantee.id) if grantee.kind in ROLE_KINDS else []
+    grants = [grant for obj in owned for grant in _ownership_grants(obj)] + catalog.grants_to(grantee.id)
+    grants += filter(is_inherited, catalog.future_grants_to(grantee.id))
+    columns = (
+        (*_COMMON_COLUMNS, *map(text, _INHERITANCE_COLUMN_NAMES))
+        if inherited_grants_enabled(context)
+        else _COMMON_COLUMNS
+    )
+    if (grantee.kind, grantee.name) != (ROLE, PUBLIC):
+        return _result_from_grants(
+            context, _TO_USER_COLUMNS if grantee.kind == USER else columns, grants, _by_kind_and_name
+        )
+    cells = [row.cells() for row in _sorted_rows(context, grants, _by_kind_and_name)]
+    cells += [_public_database_role_row(grantee, name) for name in PUBLIC_DATABASE_ROLES]
+    return _result_from_cells(
+        columns, sorted(cells, key=lambda row: [str(row[each]) for each in ("granted_on", "name")])
+    )
+
+
+def _public_database_role_row(public: CatalogObject, name: str) -> dict[str, Scalar]:
+    """Return the row that grants a database role of SNOWFLAKE to PUBLIC. That database is not emulated."""
+    return {
+        "created_on": public.created_on,
+        "privilege": USAGE,
+        "granted_on": "DATABASE_ROLE",
+        "name": name,
+        "granted_to": ROLE,
+        "grantee_name": PUBLIC,
+        "grant_option": "false",
+        "granted_by": "",
+        **_NOT_INHERITED,
+    }
+
+
+def _show_grants_to_session_user(context: Context) -> ResultSet:
+    if context.session.user is None:
+        raise errors.unsupported("SHOW GRANTS without a user")
+    return _show_grants_to(context, context.catalog[context.session.user])
+
+
+def _query_grants_of(role: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, role)
+        rows = _sorted_rows(
+            context, context.catalog.grants_on(principal), lambda row: (row.grantee.kind, row.grantee.name)
+        )
+        cells = [row.cells() | {"role": row.name, "grantee_name": _format_grantee(context, row)} for row in rows]
+        return _result_from_cells(_OF_COLUMNS, cells)
+
+    return query
+
+
+def _format_grantee(context: Context, row: _GrantRow) -> str:
+    qualified = row.grantee.kind == DATABASE_ROLE and not context.bundle_enabled(UNQUALIFIED_GRANTEES_BUNDLE)
+    return context.format_path(row.grantee) if qualified else row.grantee_name
+
+
+def _query_grants_of_share(share: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, share)
+        origin = f"{context.identity.qualified}.{format_name((principal.name,))}"
+        rows = [
+            (database.created_on, principal.name, "ACCOUNT", account, "")
+            for account, catalog in sorted(context.peers.items())
+            for database in catalog.members("DATABASE")
+            if database.properties.get(ORIGIN) == origin
+        ]
+        return ResultSet(_OF_SHARE_COLUMNS, rows)
+
+    return query
+
+
+# --- SHOW FUTURE GRANTS ---
+
+
+def _future_order(row: _GrantRow) -> _SortKey:
+    return (row.grantee.name, row.granted_on, row.name, row.grant.privilege)
+
+
+def _query_future_grants_in(scope: GrantScope) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        container = scope.resolve(context, "SHOW")
+        return _result_from_grants(
+            context, _FUTURE_COLUMNS, filterfalse(is_inherited, context.catalog.future_grants(container)), _future_order
+        )
+
+    return query
+
+
+def _query_future_grants_to(role: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        grants = context.catalog.future_grants_to(_resolve_principal(context, role).id)
+        return _result_from_grants(context, _FUTURE_COLUMNS, filterfalse(is_inherited, grants), _future_order)
+
+    return query
+
+
+# --- Parsing ---
+
+
+def _parse_limit(parser: Parser) -> int | None:
+    return parser.integer() if parser.accept("LIMIT") else None
+
+
+def _parse_grantee_form(parser: Parser) -> tuple[str, Callable[[Context], ResultSet]]:
+    if parser.accept("TO"):
+        grantee = parse_grantee(parser, ROLE, DATABASE_ROLE, USER, SHARE)
+        return f"TO {grantee}", _query_grants_to(grantee)
+    if parser.accept("OF"):
+        grantee = parse_grantee(parser, ROLE, DATABASE_ROLE, SHARE)
+        return f"OF {grantee}", _query_grants_of_share(grantee) if grantee.kind == SHARE else _query_grants_of(grantee)
+    return "", _show_grants_to_session_user
+
+
+def parse_show_grants(parser: Parser, types: TypeRegistry) -> Statement:
+    """Parse the rest of SHOW GRANTS."""
+    clause, query = _parse_on(parser, types) if parser.accept("ON") else _parse_grantee_form(parser)
+    return ShowGrants(clause, query, _parse_limit(parser))
+
+
+def parse_show_future_grants(parser: Parser, types: TypeRegistry) -> Statement:
+    """Parse the rest of SHOW FUTURE GRANTS."""
+    if parser.expect_one_of("IN", "TO") == "TO":
+        role = parse_grantee(parser, ROLE, DATABASE_ROLE)
+        return ShowGrants(f"FUTURE TO {role}", _query_future_grants_to(role), _parse_limit(parser))
+    container = types[parser.expect_one_of("DATABASE", "SCHEMA")]
+    scope = GrantScope(container, parse_name(parser, container, types))
+    return ShowGrants(f"FUTURE {scope}", _query_future_grants_in(scope), _parse_limit(parser))

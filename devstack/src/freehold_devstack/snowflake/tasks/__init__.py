@@ -1,1 +1,0 @@
-"""Task clauses, schedules, validation and task graphs."""

@@ -1,1 +1,0 @@
-"""User properties, validation, SHOW and DESCRIBE output, and access tokens."""

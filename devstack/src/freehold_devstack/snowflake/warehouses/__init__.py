@@ -1,1 +1,0 @@
-"""Warehouse types, validation, states and attached tables."""

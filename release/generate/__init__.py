@@ -1,0 +1,1 @@
+"""Generators of CRDs, chart values, dashboards and reference pages."""

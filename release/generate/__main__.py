@@ -1,0 +1,88 @@
+"""Generate all files that derive from declarations in code. With `--check`, only report stale files."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+import yaml
+
+from freehold.api.model import Model
+from freehold.catalog import crd, rbac
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from release.generate import chart, dashboards, kind_reference, metrics, pages
+from release.generate.chart_values import Crds, Values
+
+HEADER = "# Generated from the kind declarations by `make generate`; never edited by hand.\n"
+_VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.\n"
+
+_CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
+
+_GENERATED_DIRS = (Path("crds"), Path("docs/reference/kinds"))
+"""Directories that contain only generated files."""
+
+
+class _NoAliasDumper(yaml.SafeDumper):
+    """YAML dumper that repeats values instead of using aliases, which not every consumer of the chart resolves."""
+
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
+
+
+def outputs(samples: Path) -> dict[Path, str]:
+    """Return the content of every generated file by repository path.
+
+    Args:
+        samples: Directory with one `<kind>.yaml` manifest per kind.
+    """
+    files: dict[Path, str] = {}
+    for resource in RESOURCES:
+        text = yaml.dump(crd.build_crd(resource), Dumper=_NoAliasDumper, sort_keys=False, width=120, allow_unicode=True)
+        files[Path(f"crds/{resource.path.group}_{resource.path.plural}.yaml")] = HEADER + text
+        sample = samples / f"{resource.kind.lower()}.yaml"
+        files[Path(f"docs/reference/kinds/{resource.kind.lower()}.md")] = kind_reference.page(
+            resource, sample.read_text() if sample.exists() else None
+        )
+    files[Path("docs/reference/kinds/README.md")] = kind_reference.index(RESOURCES)
+    files[Path("docs/reference/errors.md")] = pages.errors_page()
+    files[Path("docs/reference/cli.md")] = pages.cli_page()
+    files[Path("docs/reference/reasons.md")] = pages.reasons_page()
+    files[Path("docs/reference/metrics.md")] = metrics.metrics_page()
+    permissions = rbac.render_permissions(DECLARED_KINDS.values(), PROVIDER_CONFIG)
+    files[Path("charts/freehold/files/permissions.yaml")] = HEADER + permissions
+    for folder, values in _CHARTS.items():
+        files[folder / "values.yaml"] = _VALUES_HEADER + chart.defaults(values())
+        files[folder / "values.schema.json"] = chart.schema(values)
+    files[Path("docs/reference/values.md")] = chart.page()
+    for name in dashboards.DASHBOARDS:
+        files[Path(f"charts/freehold/files/dashboards/freehold-{name}.json")] = dashboards.dashboard(name)
+    return files
+
+
+def generate(
+    root: Annotated[Path, typer.Argument(help="Root of the repository.")] = Path(),
+    *,
+    check: Annotated[bool, typer.Option(help="Write nothing; fail when a file is stale.")] = False,
+) -> None:
+    """Generate the CRDs, reference pages, chart values, permissions, dashboards and the README's table of kinds."""
+    expected = {root / path: text for path, text in outputs(root / "docs/samples").items()}
+    expected[root / "README.md"] = kind_reference.update_readme((root / "README.md").read_text())
+    obsolete = {path for folder in _GENERATED_DIRS for path in (root / folder).glob("*") if path not in expected}
+    stale = {path for path, text in expected.items() if not path.exists() or path.read_text() != text} | obsolete
+    if check:
+        for path in sorted(stale):
+            typer.echo(f"stale: {path}; run `make generate`", err=True)
+        raise typer.Exit(1 if stale else 0)
+    for path in sorted(stale):
+        if path in obsolete:
+            path.unlink()
+        else:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(expected[path])
+        typer.echo(f"{'removed' if path in obsolete else 'wrote'} {path}")
+
+
+if __name__ == "__main__":
+    typer.run(generate)

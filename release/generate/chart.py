@@ -1,0 +1,108 @@
+"""Render values.yaml, values.schema.json and the values reference from the chart value models."""
+
+from __future__ import annotations
+
+import json
+import textwrap
+from collections.abc import Iterator
+from enum import EnumType
+from typing import Literal, NamedTuple, get_args, get_origin
+
+import yaml
+from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
+from pydantic_core import core_schema, to_jsonable_python
+
+from freehold.api.model import Model, field_description
+from release.generate.chart_values import Values
+
+_LINE_WIDTH = 120
+_PREFACE = """# Values of the chart
+
+Only `image.registry` has to be given. A key that isn't listed here is refused, and so is a value of the wrong type.
+`<release>` stands for what the names of a release's objects begin with: `freehold` where it is called so.
+"""
+_TABLE_HEADER = "\n| value | default | means |\n| --- | --- | --- |\n"
+
+
+class ChartValue(NamedTuple):
+    """One key in the chart values.
+
+    Attributes:
+        path: Keys from the root down to and including this key.
+        default: Default in JSON-compatible form.
+        description: Single-line description.
+        group: True if the key contains nested values.
+    """
+
+    path: tuple[str, ...]
+    default: object
+    description: str
+    group: bool
+
+
+def walk(group: Model, prefix: tuple[str, ...] = ()) -> Iterator[ChartValue]:
+    """Yield all values in a group recursively, each group before its children. `prefix` is the group's path."""
+    for name, field in type(group).model_fields.items():
+        path, default = (*prefix, field.alias or name), getattr(group, name)
+        description = " ".join(field_description(type(group), name).split()) + _choices(field.annotation)
+        yield ChartValue(path, to_jsonable_python(default), description, isinstance(default, Model))
+        if isinstance(default, Model):
+            yield from walk(default, path)
+
+
+def _choices(annotation: object) -> str:
+    if isinstance(annotation, EnumType):
+        choices = to_jsonable_python(list(annotation))
+    elif get_origin(annotation) is Literal:
+        choices = get_args(annotation)
+    else:
+        return ""
+    return f" One of {', '.join(f'`{each}`' for each in choices)}."
+
+
+def defaults(values: Model) -> str:
+    """Return a chart's values.yaml, with each value's description above it."""
+    parts = []
+    for value in walk(values):
+        *prefix, key = value.path
+        indent = "  " * len(prefix)
+        comment = textwrap.indent(textwrap.fill(value.description, _LINE_WIDTH - len(indent) - 2), "# ")
+        entry = f"{key}:\n" if value.group else yaml.safe_dump({key: value.default}, sort_keys=False)
+        parts.append(("" if prefix else "\n") + textwrap.indent(f"{comment}\n{entry}", indent))
+    return "".join(parts)
+
+
+class _HelmSchemaGenerator(GenerateJsonSchema):
+    """Schema generator for Helm, which validates values after it applies defaults and removes null keys."""
+
+    def default_schema(self, schema: core_schema.WithDefaultSchema) -> JsonSchemaValue:
+        return self.generate_inner(schema["schema"])
+
+    def field_title_should_be_set(self, _schema: object) -> bool:
+        return False
+
+    def model_schema(self, schema: core_schema.ModelSchema) -> JsonSchemaValue:
+        # Templates treat a missing list or map as empty, but a missing boolean would silently turn a feature off.
+        fields = schema["cls"].model_fields.values()
+        required = [each.alias for each in fields if each.is_required() or isinstance(each.default, Model | str | int)]
+        return super().model_schema(schema) | {"required": required}
+
+
+def schema(values: type[Model]) -> str:
+    """Return a chart's values.schema.json in draft 7, which every Helm release supports."""
+    document = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_HelmSchemaGenerator)
+    document["definitions"] = document.pop("$defs", {})
+    return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **document}, indent=2) + "\n"
+
+
+def page() -> str:
+    """Return the values reference in Markdown: one table for top-level values and one per group."""
+    parts = [_PREFACE, _TABLE_HEADER]
+    for value in walk(Values()):
+        name = ".".join(value.path)
+        if value.group and len(value.path) == 1:
+            parts.append(f"\n## {name}\n\n{value.description}\n{_TABLE_HEADER}")
+        else:
+            default = "" if value.group else f"`{json.dumps(value.default)}`"
+            parts.append(f"| `{name}` | {default} | {value.description} |\n")
+    return "".join(parts)

@@ -1,0 +1,181 @@
+"""Build the Grafana dashboards from panel titles and PromQL queries.
+
+Metrics that every replica reports identically, such as resource counts, are aggregated with `max`. Metrics of which
+each replica has a part are aggregated with `sum`.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from freehold.api.reasons import WAITING
+
+NON_FAILURE_REASONS = WAITING | {"ClusterHibernated"}
+"""Reasons for Ready=False that are not failures."""
+
+_GRID_COLUMNS = 24
+"""Width of the Grafana grid."""
+_DATASOURCE = {"type": "prometheus", "uid": "${datasource}"}
+
+
+@dataclass(frozen=True, slots=True)
+class Panel:
+    """A dashboard panel: a time series if the query aggregates `by` labels, and otherwise a single stat.
+
+    Attributes:
+        query: PromQL expression.
+        unit: Grafana unit ID.
+        alarming: Show a stat in red when it is not zero.
+    """
+
+    title: str
+    query: str
+    unit: str = "short"
+    alarming: bool = False
+
+
+def _selector(metric: str, *matchers: str) -> str:
+    """Return a PromQL selector limited to the selected release's namespace."""
+    return metric + "{" + ", ".join(('namespace="$namespace"', *matchers)) + "}"
+
+
+def _max(by: str, metric: str, *matchers: str) -> str:
+    return f"max by ({by}) ({_selector(metric, *matchers)})"
+
+
+def _sum(by: str, metric: str, *matchers: str) -> str:
+    return f"sum by ({by}) ({_selector(metric, *matchers)})"
+
+
+def _rate(by: str, counter: str, *matchers: str) -> str:
+    return f"sum by ({by}) (rate({_selector(counter, *matchers)}[$__rate_interval]))"
+
+
+def _p99(by: str, histogram: str) -> str:
+    return f"max by ({by}) (histogram_quantile(0.99, {_rate(f'le, {by}', f'{histogram}_bucket')}))"
+
+
+def _resources(*matchers: str) -> str:
+    return _max("kind, ready, reason", "freehold_resources", *matchers)
+
+
+def _total(query: str) -> str:
+    # Fall back to zero only while a controller reports metrics. Otherwise the value is unknown.
+    return f"sum({query}) or 0 * count({_selector('freehold_queue_age_seconds')})"
+
+
+_FAILING = _resources('ready="False"', f'reason!~"{"|".join(sorted(NON_FAILURE_REASONS))}"')
+_NOT_READY = _resources('ready="False"')
+_DRIFTED = _max("kind", "freehold_drifted_resources")
+_UNCLAIMED = _max("kind", "freehold_unclaimed_resources")
+_OVERDUE = _sum("kind", "freehold_deep_observations_overdue")
+_ADMISSIONS = "freehold_admission_requests_total"
+_EXPIRY = _selector("freehold_webhook_certificate_expiry_timestamp_seconds")
+_FREEHOLD_CONTAINERS = 'container=~"webhook|account|schema|postgres"'
+
+PanelRows = Sequence[Sequence[Panel]]
+
+DASHBOARDS: Mapping[str, PanelRows] = {
+    "resources": (
+        (
+            Panel("Resources", _total(_resources())),
+            Panel("Failing", _total(_FAILING), alarming=True),
+            Panel("Drifted", _total(_DRIFTED), alarming=True),
+            Panel("Unclaimed", _total(_UNCLAIMED), alarming=True),
+            Panel("Claims without holder", _total(_max("kind", "freehold_claims_without_holder")), alarming=True),
+            Panel("Deep observation overdue", _total(_OVERDUE), alarming=True),
+        ),
+        (
+            Panel("Resources by kind", f"sum by (kind) ({_resources()})"),
+            Panel("Resources by Ready", f'sum by (ready) (label_replace({_resources()}, "ready", "New", "ready", ""))'),
+            Panel("Not ready, by reason", f"sum by (kind, reason) ({_NOT_READY})"),
+        ),
+        (
+            Panel("Age of the oldest last success", _max("kind", "freehold_last_success_age_seconds"), "s"),
+            Panel("Drift that stays", _DRIFTED),
+            Panel("Drift corrected", _rate("kind", "freehold_drift_corrections_total"), "ops"),
+        ),
+        (
+            Panel("Refusals at admission", _rate("kind, reason", _ADMISSIONS, 'verdict="denied"'), "reqps"),
+            Panel("Unclaimed, by kind", f"{_UNCLAIMED} > 0"),
+            Panel("Deep observation overdue, by kind", f"{_OVERDUE} > 0"),
+            Panel("Statements planned in mode ReadOnly", _sum("verb", "freehold_planned_statements")),
+        ),
+    ),
+    "processes": (
+        (
+            Panel("Partitions held", _sum("pod", "freehold_partitions")),
+            Panel("Queue age", _max("container", "freehold_queue_age_seconds"), "s"),
+            Panel("Reconciles", _rate("container, result", "freehold_reconciles_total"), "ops"),
+            Panel("Reconcile duration, p99", _p99("container", "freehold_reconcile_duration_seconds"), "s"),
+        ),
+        (
+            Panel("Statements", _rate("result", "freehold_snowflake_statements_total"), "ops"),
+            Panel("Statement duration, p99", _p99("verb", "freehold_snowflake_statement_duration_seconds"), "s"),
+            Panel("Demand for the budget", _sum("account", "freehold_snowflake_budget_demand"), "percentunit"),
+            Panel("Wait for the budget, p99", _p99("container", "freehold_snowflake_budget_wait_seconds"), "s"),
+        ),
+        (
+            Panel("Circuit breakers (1 open, 2 half-open)", _max("provider", "freehold_snowflake_breaker_state")),
+            Panel("Log-ins", _rate("result", "freehold_snowflake_logins_total"), "ops"),
+            Panel("Admissions", _rate("verdict", _ADMISSIONS), "reqps"),
+            Panel("Admission duration, p99", _p99("operation", "freehold_admission_duration_seconds"), "s"),
+        ),
+        (
+            Panel("Requests to the API server", _rate("status", "freehold_kubernetes_requests_total"), "reqps"),
+            Panel("CPU cores", _rate("pod", "process_cpu_seconds_total", _FREEHOLD_CONTAINERS)),
+            Panel("Memory", _max("pod", "process_resident_memory_bytes", _FREEHOLD_CONTAINERS), "bytes"),
+            Panel("The webhook's certificate expires in", f"min({_EXPIRY}) - time()", "s"),
+        ),
+    ),
+}
+
+
+def dashboard(name: str) -> str:
+    """Return the Grafana JSON model of a dashboard in `DASHBOARDS`."""
+    panels: list[dict[str, object]] = []
+    top = 0
+    for row in DASHBOARDS[name]:
+        width, height = _GRID_COLUMNS // len(row), 8 if any(map(_legend, row)) else 4
+        for column, panel in enumerate(row):
+            position = {"x": column * width, "y": top, "w": width, "h": height}
+            panels.append({"id": len(panels) + 1, "gridPos": position, **_panel(panel)})
+        top += height
+    releases = "label_values(freehold_kubernetes_requests_total, namespace)"
+    variables = [
+        {"name": "datasource", "type": "datasource", "query": "prometheus"},
+        {"name": "namespace", "type": "query", "datasource": _DATASOURCE, "query": releases, "refresh": 2},
+    ]
+    model = {
+        "uid": f"freehold-{name}",
+        "title": f"Freehold {name}",
+        "tags": ["freehold"],
+        "schemaVersion": 39,
+        "time": {"from": "now-6h", "to": "now"},
+        "refresh": "1m",
+        "links": [{"type": "dashboards", "tags": ["freehold"], "includeVars": True, "keepTime": True}],
+        "templating": {"list": variables},
+        "panels": panels,
+    }
+    return json.dumps(model, indent=2) + "\n"
+
+
+def _legend(panel: Panel) -> str:
+    by = re.match(r"\w+ by \(([^)]+)\)", panel.query)
+    return " ".join("{{" + label + "}}" for label in by[1].split(", ")) if by else ""
+
+
+def _panel(panel: Panel) -> dict[str, object]:
+    legend = _legend(panel)
+    steps = [{"color": "green", "value": None}, *([{"color": "red", "value": 1}] if panel.alarming else [])]
+    style = {"min": 0, "custom": {"axisSoftMax": 1}} if legend else {"thresholds": {"mode": "absolute", "steps": steps}}
+    return {
+        "title": panel.title,
+        "type": "timeseries" if legend else "stat",
+        "datasource": _DATASOURCE,
+        "targets": [{"refId": "A", "expr": panel.query, "legendFormat": legend, "instant": not legend}],
+        "fieldConfig": {"defaults": {"unit": panel.unit, **style}, "overrides": []},
+    }

@@ -1,0 +1,219 @@
+"""Generate the decision table in the reference documentation.
+
+The decision functions are evaluated for every combination of claim state, observed state and user input, so the page
+always matches the code.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner.decide import decide
+from freehold.snowflake.planner.decide_deletion import decide_deletion
+from freehold.snowflake.planner.state import (
+    Absence,
+    Blocked,
+    ClearIntent,
+    Create,
+    Drop,
+    InSync,
+    NameTaken,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
+    Recreate,
+    Release,
+    ReportDrift,
+    TransferClaim,
+    TransferTarget,
+    Update,
+)
+
+PAGE = Path("docs/reference/decisions.md")
+
+CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
+_EARLIER = CREATED_ON - timedelta(hours=1)
+
+
+def _evidence(how: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
+    return OwnershipProof.model_validate({"how": how, "created_on": created_on, "role": "R", "time": created_on})
+
+
+CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
+    "nothing was tried": {},
+    "a CREATE was refused": {"mark": CreateAttempt(attempt=1, outcome="refused")},
+    "a CREATE may have succeeded": {"mark": CreateAttempt(attempt=1, since=CREATED_ON, outcome="sent")},
+    "created": {"evidence": _evidence()},
+    "adopted": {"evidence": _evidence("adopted")},
+    "another incarnation was created": {"evidence": _evidence(created_on=_EARLIER)},
+    "another incarnation was, and a CREATE may have succeeded since": {
+        "evidence": _evidence(created_on=_EARLIER),
+        "mark": CreateAttempt(attempt=2, since=CREATED_ON, outcome="sent"),
+    },
+    "a DROP was under way": {"evidence": _evidence(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
+}
+"""Claim states, by row label."""
+
+
+def example_observation(owner: str = "R", **columns: str) -> Observation:
+    """Return an observation of the example object."""
+    return Observation({"name": "X", "created_on": CREATED_ON, "owner": owner, "comment": "c", **columns}, {}, {})
+
+
+OBSERVED_STATES: Mapping[str, ObservedState | None] = {
+    "not looked at": None,
+    "as declared": example_observation(),
+    "differs in what ALTER mends": example_observation(comment="other"),
+    "differs in what no ALTER mends": example_observation(options="TRANSIENT", size="X-Small", type="INTERACTIVE"),
+    "another role owns it": example_observation("S"),
+    "shown by RESOLVE ALL alone": replace(
+        example_observation("S"), parameters=None, details=None, unreadable="002003 (02000)"
+    ),
+    "absence proved": Absence.PROVED,
+    "not seen": Absence.UNPROVED,
+    "the name is taken, and not seen": NameTaken(),
+}
+"""Observed states, by row label."""
+
+_Overrides = Mapping[str, Any]
+"""Overrides for the attributes of a reconcile input. The `spec` key extends the spec."""
+
+SPEC_HASH = "hash"
+_POLICIES = "management_policies"
+_CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"}), "spec_hash": SPEC_HASH}
+_HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="y", uid="u")
+
+RECONCILE_CASES: Mapping[str, _Overrides] = {
+    "nothing else said": {},
+    "the spec changed": _CHANGED,
+    "the spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
+    "`adoptionPolicy: adopt`": {"spec": {_POLICIES: {"adoption_policy": "adopt"}}},
+    "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
+    "`vanishedPolicy: Recreate`": {"spec": {"vanished_policy": "Recreate"}},
+}
+"""User inputs for a resource that is not being deleted, by column label."""
+
+DELETION_CASES: Mapping[str, _Overrides] = {
+    "nothing else said": {},
+    "`deletionPolicy: Delete`": {"spec": {"deletion_policy": "Delete"}},
+    "`deletionPolicy: Orphan`": {"spec": {"deletion_policy": "Orphan"}},
+    "`paused: true`": {"spec": {"paused": True}},
+    "`abandon-on-delete`": {"abandoned": True},
+    "`abandon-on-delete`, misspelt": {"invalid_annotation": "the annotation"},
+    "`hand-over-to`, the heir is there": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
+    "`hand-over-to`, it isn't": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
+}
+"""User inputs for a resource that is being deleted, by column label."""
+
+
+def build_input(kind: str, claim: Mapping[str, Any], overrides: _Overrides) -> ReconcileInput:
+    """Build the reconcile input for one combination of kind, claim state and user input."""
+    declaration = KINDS[kind]
+    immutable = {"transient": False} if kind == "Database" else {"warehouse_type": "STANDARD"}
+    spec = declaration.spec.model_validate({"name": "X", "comment": "c", **immutable, **overrides.get("spec", {})})
+    account = Account(key="R.A", name="O.A")
+    identity = ClaimedIdentity(account=account, namespace_class=declaration.object_class, fqn='"X"')
+    return ReconcileInput(
+        kind=declaration,
+        spec=spec,
+        target=declaration.target(("X",)),
+        claim=ClaimSpec(identity=identity, holder=_HOLDER, **claim),
+        role="R",
+        **{key: value for key, value in overrides.items() if key != "spec"},
+    )
+
+
+def format_decision(decision: object) -> str:
+    """Format a decision as a table cell."""
+    match decision:
+        case Blocked(reason=reason):
+            return f"`{reason}`"
+        case RecordOwnership(origin=how):
+            return f"record: {how}"
+        case Update(drift=drift):
+            return "ALTER back" if drift else "ALTER"
+        case Release(retained=left):
+            return "let go, it stays" if left else "let go"
+        case _:
+            return _DECISION_LABELS[type(decision)]
+
+
+_DECISION_LABELS: Mapping[type, str] = {
+    Observe: "look",
+    Create: "CREATE",
+    Recreate: "DROP, CREATE",
+    ClearIntent: "withdraw the intent",
+    ReportDrift: "tell the drift",
+    InSync: "in order",
+    Drop: "DROP",
+    TransferClaim: "hand over",
+}
+
+
+def page() -> str:
+    """Return the page with the reconcile and deletion tables, each for a kind with data and a kind without."""
+    return "\n".join(
+        (
+            "# Decisions",
+            "",
+            "Generated from the functions that decide, by `make generate`. Each pass decides, acts, looks and decides",
+            "again, until it is in order or stops with a reason (see [conditions](conditions.md)).",
+            "What is seen stands in one row where the answers are the same. While a DROP whose answer was lost may",
+            "still be under way, every pass ends with `Deleting` instead.",
+            *_section("Resources that stay", RECONCILE_CASES, decide),
+            *_section("Resources that are deleted", DELETION_CASES, decide_deletion),
+            "",
+        )
+    )
+
+
+def _section(
+    title: str, cases: Mapping[str, _Overrides], decide_fn: Callable[[ReconcileInput, ObservedState | None], object]
+) -> Iterator[str]:
+    for kind, holds in (("Database", "holds data"), ("Warehouse", "holds no data")):
+        yield from ("", f"## {title}: a kind that {holds}", "", _row(("The claim says", "The object is", *cases)))
+        yield _row(["---"] * (len(cases) + 2))
+        for claim_name, claim in CLAIM_STATES.items():
+            rows: dict[tuple[str, ...], list[str]] = {}
+            for view_name, view in OBSERVED_STATES.items():
+                cells = tuple(
+                    format_decision(decide_fn(build_input(kind, claim, overrides), view))
+                    for overrides in cases.values()
+                )
+                rows.setdefault(cells, []).append(view_name)
+            for cells, views in rows.items():
+                yield _row((claim_name, "; ".join(views), *cells))
+
+
+def _row(cells: Sequence[str]) -> str:
+    return f"| {' | '.join(cells)} |"
+
+
+def write(
+    root: Annotated[Path, typer.Argument(help="Root of the repository.")] = Path(),
+    *,
+    check: Annotated[bool, typer.Option(help="Write nothing; fail when the page is stale.")] = False,
+) -> None:
+    """Generate the decision table page."""
+    path, text = root / PAGE, page()
+    if path.exists() and path.read_text() == text:
+        return
+    if check:
+        typer.echo(f"stale: {path}; run `make generate`", err=True)
+        raise typer.Exit(1)
+    path.write_text(text)
+    typer.echo(f"wrote {path}")
+
+
+if __name__ == "__main__":
+    typer.run(write)

@@ -1,0 +1,141 @@
+"""Generate the reference pages for the CLI, Snowflake errors, metrics and condition reasons.
+
+Metrics are collected by importing each process in a fresh interpreter. For that purpose, running this module with a
+module name imports it and prints the registered metrics as JSON.
+"""
+
+from __future__ import annotations
+
+import ast
+import inspect
+from collections.abc import Iterator
+from enum import EnumType
+from inspect import cleandoc
+from itertools import pairwise
+from typing import Any
+
+from typer.main import get_command
+
+from freehold.api.reasons import RETRYABLE, WAITING, Reason
+from freehold.cli.main import app
+from freehold.snowflake.client.error_codes import KNOWN_ERRORS, SQLSTATES, ErrorClass, KnownError
+
+
+def cli_commands() -> dict[str, Any]:
+    """Return every runnable command by its full command line."""
+    return dict(_leaf_commands("freehold", get_command(app)))
+
+
+def _leaf_commands(invocation: str, command: Any) -> Iterator[tuple[str, Any]]:
+    children = getattr(command, "commands", {})
+    if not children:
+        yield invocation, command
+    for name in sorted(children):
+        yield from _leaf_commands(f"{invocation} {name}", children[name])
+
+
+def cli_page() -> str:
+    """Return the CLI reference in Markdown, built from the help of each command."""
+    lines = ["# Command line", "", "For installation and examples, see [Using the command line](../guides/cli.md).", ""]
+    for invocation, command in cli_commands().items():
+        lines += [f"## {invocation}", "", cleandoc(command.help), ""]
+        if rows := [_parameter_row(each) for each in command.params if not each.hidden]:
+            lines += ["| Argument or option | Default | Description |", "| --- | --- | --- |", *rows, ""]
+    return "\n".join(lines)
+
+
+def _parameter_row(parameter: Any) -> str:
+    names = ", ".join(f"`{each if each.startswith('-') else each.upper()}`" for each in parameter.opts)
+    default = "required" if parameter.required else f"`{parameter.default}`" if parameter.default else ""
+    text = [parameter.help or ""]
+    if isinstance(choices := parameter.type_descriptor.annotation, EnumType):
+        text.append(f"One of {', '.join(map('`{}`'.format, choices))}.")
+    if parameter.multiple and "several times" not in text[0]:
+        text.append("Can be repeated.")
+    return f"| {names} | {default} | {' '.join(text)} |"
+
+
+_ERRORS_PREFACE = """# Snowflake errors
+
+Conditions show the number, SQLSTATE and text of a Snowflake error. Freehold classifies an error by its number, or
+failing that by its text or SQLSTATE. Snowflake publishes no list of errors, so this one is based on its documentation
+and its own clients. Numbers with an asterisk are known only from third parties.
+"""
+
+
+def errors_page() -> str:
+    """Return the Snowflake error reference in Markdown."""
+    return "\n".join([_ERRORS_PREFACE, *(line for error_class in ErrorClass for line in _error_section(error_class))])
+
+
+def _error_section(error_class: ErrorClass) -> Iterator[str]:
+    yield f"## {error_class.value.capitalize()}"
+    yield ""
+    yield f"What Freehold does: {error_class.action}."
+    yield ""
+    if states := SQLSTATES.get(error_class):
+        yield f"SQLSTATE of unknown numbers: {', '.join(f'`{state}`' for state in states)}."
+        yield ""
+    if rows := KNOWN_ERRORS.get(error_class):
+        yield "| Number or text | What is the matter | What helps |"
+        yield "| --- | --- | --- |"
+        # Errors that are matched by message sort last.
+        for row in sorted(rows, key=lambda row: row.numbers or (10**6,)):
+            yield f"| {_format_error_key(row)} | {row.description} | {row.remedy} |"
+        yield ""
+
+
+def _format_error_key(row: KnownError) -> str:
+    """Format the error numbers or message patterns that identify an error."""
+    if row.pattern:
+        patterns = row.pattern.replace(".*", "…").replace("\\", "").split("|")
+        return " or ".join(f"“{text}”" for text in patterns)
+    return ", ".join(f"{number:06d}{'*' if row.unconfirmed else ''}" for number in row.numbers)
+
+
+_REASONS_PREFACE = """# Reasons: Snowflake
+
+Every reason that a [condition](conditions.md) or event of a Snowflake resource can have. The condition's message names
+the field, object or privilege concerned. See also [Troubleshooting](../operations/troubleshooting.md),
+[Snowflake errors](errors.md) and the [reasons of PostgreSQL resources](postgresql-reasons.md).
+"""
+_ACTION_REQUIRED, _RETRIED, _WAITING, _NORMAL = (
+    "Action required",
+    "Retried automatically",
+    "Waiting",
+    "Normal operation",
+)
+
+
+def reasons_page() -> str:
+    """Return the reference of condition reasons in Markdown, built from the docstrings of the `Reason` members.
+
+    Raises:
+        KeyError: A reason has no docstring.
+    """
+    docstrings = _reason_docstrings()
+    tables: dict[str, list[str]] = {title: [] for title in (_ACTION_REQUIRED, _RETRIED, _WAITING, _NORMAL)}
+    for reason in sorted(Reason):
+        meaning, _, remedy = docstrings[reason].partition(" Remedy: ")
+        cells = filter(None, (f"`{reason}`", meaning, remedy))
+        tables[_reason_section(reason) if remedy else _NORMAL].append(f"| {' | '.join(cells)} |")
+    lines = [_REASONS_PREFACE]
+    for title, rows in tables.items():
+        headings = ["Reason", "Meaning", *(() if title == _NORMAL else ("What to do",))]
+        lines += [f"## {title}", "", f"| {' | '.join(headings)} |", "| --- " * len(headings) + "|", *rows, ""]
+    return "\n".join(lines)
+
+
+def _reason_section(reason: Reason) -> str:
+    return _RETRIED if reason in RETRYABLE else _WAITING if reason in WAITING | {Reason.IN_USE} else _ACTION_REQUIRED
+
+
+def _reason_docstrings() -> dict[object, str]:
+    # Parse the source, because Python does not keep attribute docstrings.
+    [declaration] = ast.parse(inspect.getsource(Reason)).body
+    docstrings: dict[object, str] = {}
+    for pair in pairwise(ast.iter_child_nodes(declaration)):
+        match pair:
+            case ast.Assign(value=ast.Constant(value=reason)), ast.Expr(value=ast.Constant(value=str(text))):
+                docstrings[reason] = " ".join(text.split())
+    return docstrings

@@ -1,0 +1,1 @@
+"""The admission checks that the webhook, the reconcilers and the CLI share."""

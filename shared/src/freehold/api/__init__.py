@@ -1,0 +1,1 @@
+"""Building blocks of the custom resource API: base model, CRD description, CEL rules and reasons. Pure."""

@@ -1,0 +1,183 @@
+"""The Kubernetes side of a kind: names, models, printer columns and CEL rules."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import Enum
+
+from pydantic.config import JsonDict
+
+from freehold.api.model import Model
+
+
+class Domain(Enum):
+    """The controller that reconciles a kind. Its Deployment is named `freehold-<domain>`."""
+
+    ACCOUNT = "account"
+    SCHEMA = "schema"
+    POSTGRES = "postgres"
+
+    def can_read(self, other: Domain) -> bool:
+        """Return True if this domain's controller reads the resources of `other`.
+
+        Snowflake and PostgreSQL controllers are isolated from each other, except that the account controller
+        garbage-collects the claims of all domains.
+        """
+        return self is Domain.ACCOUNT or (self is Domain.POSTGRES) is (other is Domain.POSTGRES)
+
+
+SNOWFLAKE_GROUP = "snowflake.freehold.dev"
+FREEHOLD_GROUP = "freehold.dev"
+VERSION = "v1alpha1"
+
+
+@dataclass(frozen=True, slots=True)
+class ResourceType:
+    """A resource type in the Kubernetes API.
+
+    Attributes:
+        group: API group. Empty for the core group.
+        plural: Lowercase plural, as used in URLs.
+    """
+
+    group: str
+    version: str
+    plural: str
+    kind: str
+    namespaced: bool = True
+
+    @property
+    def api_version(self) -> str:
+        return f"{self.group}/{self.version}" if self.group else self.version
+
+    @property
+    def crd_name(self) -> str:
+        """Name of the CustomResourceDefinition."""
+        return f"{self.plural}.{self.group}"
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """A CEL validation rule that the API server enforces on a spec.
+
+    Attributes:
+        cel: Expression over `self` and optionally `oldSelf`. True if the spec is valid.
+        message: Error message, including the remedy.
+        field: Spec field that the error is reported on, if any.
+    """
+
+    cel: str
+    message: str
+    field: str | None = None
+
+    @property
+    def validation(self) -> JsonDict:
+        """The rule as an `x-kubernetes-validations` entry."""
+        path: JsonDict = {"fieldPath": f".{self.field}"} if self.field else {}
+        return {"rule": self.cel, "message": self.message, **path}
+
+
+def plural(word: str) -> str:
+    """Return the plural of a kind name or SQL keyword, such as `tables` or `MASKING POLICIES`."""
+    stem, ending = (word[:-1], "ies") if word[-1] in "yY" else (word, "es" if word[-1] in "sS" else "s")
+    return stem + (ending.upper() if word.isupper() else ending)
+
+
+def with_cel_rules(*rules: Rule) -> JsonDict:
+    """Return the `json_schema_extra` that adds CEL rules to a nested model."""
+    return {"x-kubernetes-validations": [rule.validation for rule in rules]}
+
+
+def at_most_one(*fields: str) -> Rule:
+    """Return a rule that allows at most one of the fields to be set."""
+    count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
+    return Rule(f"{count} <= 1", f"set at most one of {_join_fields(fields)}")
+
+
+def exactly_one(*fields: str) -> Rule:
+    """Return a rule that requires exactly one of the fields to be set."""
+    count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
+    return Rule(f"{count} == 1", f"set exactly one of {_join_fields(fields)}")
+
+
+def not_greater_than(low: str, high: str) -> Rule:
+    """Return a rule that the field `low` does not exceed the field `high`."""
+    return Rule(
+        f"!has(self.{low}) || !has(self.{high}) || self.{low} <= self.{high}",
+        f"{low} must not be greater than {high}",
+        low,
+    )
+
+
+def duration_within(field: str, minimum: str, maximum: str) -> Rule:
+    """Return a rule that a duration field is within inclusive bounds, written like `5m`."""
+    value = f"duration(self.{field})"
+    return Rule(
+        f"!has(self.{field}) || {value} >= duration('{minimum}') && {value} <= duration('{maximum}')",
+        f"{field} must be from {minimum} to {maximum}",
+        field,
+    )
+
+
+def only_when(fields: Sequence[str], condition: str, message: str) -> Rule:
+    """Return a rule that allows the fields to be set only if a CEL condition on the spec is true."""
+    absent = " && ".join(f"!has(self.{field})" for field in fields)
+    return Rule(f"({absent}) || ({condition})", message, fields[0] if len(fields) == 1 else None)
+
+
+def _join_fields(fields: Sequence[str]) -> str:
+    return f"{', '.join(fields[:-1])} and {fields[-1]}" if len(fields) > 2 else " and ".join(fields)
+
+
+@dataclass(frozen=True, slots=True)
+class PrinterColumn:
+    """A printer column of `kubectl get`.
+
+    Attributes:
+        path: JSONPath of the value.
+        type: OpenAPI type: string, integer, boolean or date.
+        priority: 0 to always show the column, 1 to show it only with `-o wide`.
+    """
+
+    name: str
+    path: str
+    type: str = "string"
+    priority: int = 0
+
+
+READY = PrinterColumn("READY", '.status.conditions[?(@.type=="Ready")].status')
+SYNCED = PrinterColumn("SYNCED", '.status.conditions[?(@.type=="Synced")].status')
+PROVIDER = PrinterColumn("PROVIDER", ".spec.providerRef.name", priority=1)
+# Taken from Synced, because Ready keeps its previous value during an outage or a pause.
+REASON = PrinterColumn("REASON", '.status.conditions[?(@.type=="Synced")].reason')
+MESSAGE = PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Synced")].message', priority=1)
+AGE = PrinterColumn("AGE", ".metadata.creationTimestamp", "date")
+
+
+@dataclass(frozen=True, slots=True)
+class Resource:
+    """Definition of a custom resource.
+
+    Attributes:
+        spec: Spec model. Its docstring is the description of the kind.
+        status: Status model, or None if the kind has no status subresource.
+        columns: Printer columns after NAME.
+        rules: CEL rules on the spec, in addition to those derived from its fields.
+        name_rules: CEL rules on `self.metadata.name`.
+        selectable: JSONPaths that field selectors may use (Kubernetes 1.31 and later).
+    """
+
+    path: ResourceType
+    spec: type[Model]
+    status: type[Model] | None
+    short_names: tuple[str, ...] = ()
+    columns: tuple[PrinterColumn, ...] = (AGE,)
+    rules: tuple[Rule, ...] = ()
+    name_rules: tuple[Rule, ...] = ()
+    categories: tuple[str, ...] = ("freehold",)
+    selectable: tuple[str, ...] = ()
+
+    @property
+    def kind(self) -> str:
+        return self.path.kind

@@ -1,0 +1,1 @@
+"""Identifiers, identities, the SQL builder and small utilities. No network access."""

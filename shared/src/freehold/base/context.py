@@ -1,0 +1,88 @@
+"""Context variables of the current task: its fencing token and its priority.
+
+The fencing token names the shard and epoch under which a reconcile may act. The priority lets user-initiated work go
+ahead of periodic resyncs wherever both wait. Shared work has the highest priority of the tasks that wait for it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import Context, ContextVar
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class FencingToken:
+    """One replica's uninterrupted ownership of a shard.
+
+    Attributes:
+        partition: Shard number.
+        epoch: Epoch at which the replica took the shard. See `ShardOwner`.
+    """
+
+    partition: int
+    epoch: int
+
+
+_fencing_token: ContextVar[FencingToken | None] = ContextVar("freehold_tenure", default=None)
+
+
+def current_fencing_token() -> FencingToken | None:
+    """Return the fencing token of the current task, or None if the task is not tied to a shard."""
+    return _fencing_token.get()
+
+
+@contextmanager
+def use_fencing_token(fencing_token: FencingToken) -> Iterator[None]:
+    """Set the fencing token of the current task for the duration of the context."""
+    token = _fencing_token.set(fencing_token)
+    try:
+        yield
+    finally:
+        _fencing_token.reset(token)
+
+
+@dataclass(slots=True, eq=False)
+class PriorityContext:
+    """Priority and tenant of a unit of work.
+
+    Attributes:
+        rank: Lower ranks are served first. Work of unknown priority has rank 0.
+        tenant: Namespace that the work is done for. Tenants of equal rank are served in rotation.
+    """
+
+    rank: float = 0
+    tenant: str = ""
+
+    def raise_to(self, other: PriorityContext) -> None:
+        """Adopt the rank and tenant of `other` if it has a higher priority."""
+        if other.rank < self.rank:
+            self.rank, self.tenant = other.rank, other.tenant
+
+
+_DEFAULT_PRIORITY = PriorityContext()
+_priority: ContextVar[PriorityContext] = ContextVar("freehold_urgency")
+
+
+def current_priority() -> PriorityContext:
+    """Return the priority of the current task."""
+    return _priority.get(_DEFAULT_PRIORITY)
+
+
+@contextmanager
+def use_priority(rank: float, tenant: str = "") -> Iterator[None]:
+    """Set the rank and tenant of the current task for the duration of the context."""
+    token = _priority.set(PriorityContext(rank, tenant))
+    try:
+        yield
+    finally:
+        _priority.reset(token)
+
+
+def new_shared_priority() -> tuple[PriorityContext, Context]:
+    """Return the lowest priority and a task context that uses it. Tasks that wait for the shared work raise it."""
+    priority, context = PriorityContext(math.inf), Context()
+    context.run(_priority.set, priority)
+    return priority, context

@@ -1,0 +1,244 @@
+"""Canonical identity of the external object that a resource manages.
+
+An identity consists of an account, a namespace class and a name. Kinds whose objects share a namespace in the external
+system share a class. For things that are set rather than created (grants, assignments, attachments and tag values), a
+binding replaces the name.
+
+The printed form is the fully qualified name (FQN). The hash is the name of the Claim, so etcd decides who owns the
+object.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any, Self
+
+from freehold.base.identifiers import InvalidName, qualified, split, validate_name
+
+HASH_LENGTH = 52
+"""Length of a hash: 256 bits in unpadded base32."""
+
+_KEYWORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
+_TABLE_LIKE = re.compile(r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC )?VIEW)$")
+"""Keywords of the object types that share a namespace with tables."""
+_CONSTRAINT = re.compile(r"^(?:PRIMARY KEY|UNIQUE|FOREIGN KEY)$")
+"""Constraint types, which share one namespace."""
+_QUOTED = r'"(?:[^"]|"")+"'
+_NAME = re.compile(rf"{_QUOTED}(?:\.{_QUOTED})*")
+
+
+@dataclass(frozen=True, slots=True)
+class Name:
+    """Name of an object.
+
+    Attributes:
+        parts: Exact names, outermost first, of 1 to 255 characters each.
+        arguments: Canonical argument types of a function or procedure. None for other objects.
+
+    Raises:
+        InvalidName: A part is not a valid Snowflake name, or an argument type has a misplaced delimiter.
+    """
+
+    parts: tuple[str, ...]
+    arguments: tuple[str, ...] | None = None
+
+    def __post_init__(self) -> None:
+        if not self.parts:
+            raise InvalidName("a name has at least one part")
+        for part in self.parts:
+            validate_name(part)
+        for argument in self.arguments or ():
+            _check_argument(argument)
+
+    def __str__(self) -> str:
+        """`"DB"."S"."F"(NUMBER, VARCHAR)`."""
+        name = qualified(self.parts)
+        return name if self.arguments is None else f"{name}({', '.join(self.arguments)})"
+
+
+@dataclass(frozen=True, slots=True)
+class Binding:
+    """Name of something that is set rather than created, in SQL syntax: `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`.
+
+    Attributes:
+        elements: Alternating keywords and names, starting with keywords. Keywords are uppercase and separated by single
+            spaces, so all names and only names are quoted.
+
+    Raises:
+        InvalidName: Keywords and names do not alternate, or a keyword is not uppercase.
+    """
+
+    elements: tuple[str | Name, ...]
+
+    def __post_init__(self) -> None:
+        for position, element in enumerate(self.elements):
+            if isinstance(element, str) is bool(position % 2):
+                raise InvalidName(f"keywords and names take turns in a slot, keywords first: {self}")
+            if isinstance(element, str) and not _KEYWORDS.fullmatch(element):
+                raise InvalidName(f"not keywords: {element!r}")
+        if not self.elements:
+            raise InvalidName("a slot has at least one keyword")
+
+    def __str__(self) -> str:
+        return " ".join(map(str, self.elements))
+
+    @property
+    def canonical(self) -> tuple[str | Name, ...]:
+        """The elements with all table-like types replaced by TABLE and all constraint types by CONSTRAINT.
+
+        GRANT accepts any table-like keyword for any such object, so different spellings denote the same binding.
+        """
+        following = (*self.elements[1:], None)
+        return tuple(
+            _CONSTRAINT.sub("CONSTRAINT", _TABLE_LIKE.sub("TABLE", element))
+            if isinstance(element, str) and isinstance(name, Name)
+            else element
+            for element, name in zip(self.elements, following, strict=True)
+        )
+
+
+_CONTAINERS = frozenset({"DATABASE", "SCHEMA"})
+"""Namespace classes of objects that contain other objects. A warehouse may have the same name as a database."""
+
+
+@dataclass(frozen=True, slots=True)
+class Identity:
+    """Identity of one external object or binding.
+
+    Attributes:
+        account: Key of the verified account: `REGION.LOCATOR` as returned by the server.
+        namespace_class: Namespace in which the name is unique, such as `DATABASE`.
+    """
+
+    account: str
+    namespace_class: str
+    name: Name | Binding
+
+    def __lt__(self, other: Identity) -> bool:
+        """Order by hash, which is the order in which claims are acquired."""
+        return self.hash < other.hash
+
+    @property
+    def parts(self) -> tuple[str, ...]:
+        """Exact name parts of the object. Empty for a binding."""
+        return self.name.parts if isinstance(self.name, Name) else ()
+
+    @property
+    def is_container(self) -> bool:
+        """True if the object can contain other objects."""
+        return self.namespace_class in _CONTAINERS
+
+    def contains(self, inner: Identity) -> bool:
+        """Return True if `inner` is inside this object."""
+        depth = len(self.parts)
+        same = self.account == inner.account and self.parts == inner.parts[:depth]
+        return self.is_container and same and len(inner.parts) > depth
+
+    @property
+    def fqn(self) -> str:
+        """The fully qualified name, without account and namespace class."""
+        return str(self.name)
+
+    @classmethod
+    def parse(cls, account: str, namespace_class: str, fqn: str) -> Self:
+        """Parse the output of `fqn`.
+
+        Raises:
+            InvalidName: `fqn` is malformed.
+        """
+        elements = tuple(_tokenize(fqn))
+        match elements:
+            case (Name() as name,):
+                return cls(account, namespace_class, name)
+            case _:
+                return cls(account, namespace_class, Binding(elements))
+
+    @property
+    def hash(self) -> str:
+        """Digest of the canonical form. It is valid as an object name and as a label value."""
+        name: list[Any]
+        match self.name:
+            case Name(parts, arguments):
+                name = [parts, arguments]
+            case Binding() as binding:
+                elements = binding.canonical
+                name = [
+                    [
+                        element if isinstance(element, str) else [element.parts, element.arguments]
+                        for element in elements
+                    ]
+                ]
+        canonical = [self.account, self.namespace_class, *name]
+        return digest(json.dumps(canonical, ensure_ascii=False, separators=(",", ":")))
+
+
+def digest(text: str) -> str:
+    """Return the SHA-256 of a string as 52 characters of lowercase, unpadded base32."""
+    return base64.b32encode(hashlib.sha256(text.encode()).digest()).decode().rstrip("=").lower()
+
+
+def _tokenize(fqn: str) -> Iterator[str | Name]:
+    """Yield the keywords and names of an FQN."""
+    position = 0
+    while position < len(fqn):
+        if keywords := _KEYWORDS.match(fqn, position):
+            yield keywords[0]
+            position = keywords.end()
+        elif quoted := _NAME.match(fqn, position):
+            position = quoted.end()
+            arguments = None
+            if fqn.startswith("(", position):
+                end = _find_closing_parenthesis(fqn, position)
+                arguments = split_arguments(fqn[position + 1 : end])
+                position = end + 1
+            yield Name(split(quoted[0]), arguments)
+        else:
+            break
+        if position == len(fqn):
+            return
+        if fqn[position] != " ":
+            break
+        position += 1
+    raise InvalidName(f"not a printed identity: {fqn!r}")
+
+
+def _find_closing_parenthesis(text: str, opening: int) -> int:
+    """Return the index of the parenthesis that closes the one at `opening`."""
+    depth = 0
+    for position in range(opening, len(text)):
+        depth += (text[position] == "(") - (text[position] == ")")
+        if depth == 0:
+            return position
+    raise InvalidName(f"not a printed identity: {text!r}")
+
+
+def split_arguments(text: str) -> tuple[str, ...]:
+    """Split a comma-separated list of argument types, ignoring commas inside parentheses."""
+    if not text:
+        return ()
+    arguments: list[str] = []
+    depth = start = 0
+    for position, character in enumerate(text):
+        depth += (character == "(") - (character == ")")
+        if character == "," and depth == 0:
+            arguments.append(text[start:position].strip())
+            start = position + 1
+    return (*arguments, text[start:].strip())
+
+
+def _check_argument(argument: str) -> None:
+    """Reject an argument type with stray delimiters or outer spaces, which would not survive printing and parsing."""
+    if '"' in argument or split_arguments(argument) != (argument,):
+        raise InvalidName(f"not an argument type: {argument!r}")
+    depth = 0
+    for character in argument:
+        depth += (character == "(") - (character == ")")
+        if depth < 0:
+            break
+    if depth:
+        raise InvalidName(f"unbalanced parentheses in argument type: {argument!r}")

@@ -1,0 +1,141 @@
+"""Build SQL statements from safely quoted fragments.
+
+A `Sql` is composed of templates written in code, quoted identifiers and escaped literals. No other module concatenates
+SQL. Each fragment also has a redacted form in which secrets are masked.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field, replace
+from typing import LiteralString
+
+from freehold.base import redaction
+from freehold.base.identifiers import qualified
+from freehold.base.identity import Binding, Name
+
+MASK = "'***'"
+
+
+@dataclass(frozen=True, slots=True)
+class Sql:
+    """A SQL fragment or statement.
+
+    Attributes:
+        text: SQL that is sent to the server.
+        redacted: SQL for logs, Events and conditions. Equal to `text` unless that contains a secret.
+        secrets: Values that are masked in `redacted`.
+        sensitive_sources: User-written code that may contain secrets. It is masked where the server quotes it.
+    """
+
+    text: str = field(repr=False)
+    redacted: str
+    secrets: tuple[str, ...] = field(default=(), repr=False)
+    sensitive_sources: tuple[str, ...] = field(default=(), repr=False)
+
+    def __str__(self) -> str:
+        return self.redacted
+
+    def redact(self, message: str) -> str:
+        """Remove this statement's secrets from a server message, which may quote them in full or truncated."""
+        message = redaction.redact_secret_fragments(
+            message, {form for value in self.secrets for form in (value, _escape(value))}
+        )
+        return redaction.redact_quoted_sources(message, self.sensitive_sources)
+
+
+def keywords(text: LiteralString | str) -> Sql:
+    """Return unescaped SQL, such as keywords, operators or property names. The text must come from code."""
+    return Sql(text, text)
+
+
+def identifier(*parts: str) -> Sql:
+    """Return a double-quoted name from its parts, outermost first."""
+    return keywords(qualified(parts))
+
+
+def name_sql(name: Name | Binding) -> Sql:
+    """Return the SQL form of an identity's name or binding, with all names double-quoted."""
+    return keywords(str(name))
+
+
+def literal(value: str, *, secret: bool = False) -> Sql:
+    """Return a single-quoted string literal. Snowflake treats backslashes in it as escapes ("String constants")."""
+    text = f"'{_escape(value)}'"
+    return Sql(text, MASK, (value,) if value else ()) if secret else keywords(text)
+
+
+def single_line_literal(value: str) -> Sql:
+    """Return a string literal with line breaks and tabs written as escape sequences."""
+    text = literal(value).text
+    return keywords(text.replace("\r", r"\r").replace("\n", r"\n").replace("\t", r"\t"))
+
+
+def dollar_quoted(value: str) -> Sql:
+    """Return a $$-quoted string literal, which has no escapes.
+
+    Raises:
+        ValueError: The value would end the literal early.
+    """
+    if "$$" in value or value.endswith("$"):
+        raise ValueError("a text in $$ can't hold $$")
+    return keywords(f"$${value}$$")
+
+
+def source_literal(text: str) -> Sql:
+    """Return the body of a function or procedure as a literal. It is masked, because users put secrets in code."""
+    needs_escaping = "$$" in text or text.startswith("$") or text.endswith("$")
+    return Sql((literal(text) if needs_escaping else dollar_quoted(text)).text, MASK, sensitive_sources=(text,))
+
+
+def mark_sensitive(fragment: Sql, *, visible: bool = True) -> Sql:
+    """Mark a user-written fragment so that it is masked where the server quotes it.
+
+    Args:
+        visible: False to mask the fragment in the redacted form too.
+    """
+    return replace(fragment, redacted=fragment.redacted if visible else MASK, sensitive_sources=(fragment.text,))
+
+
+def masked(fragment: Sql, value: str) -> Sql:
+    """Mark a fragment as containing the secret `value`, and mask the whole fragment."""
+    return Sql(fragment.text, MASK, (value,) if value else ())
+
+
+def like(name: str) -> Sql:
+    """Return a SHOW ... LIKE pattern for an exact name. It may match other names, so callers must filter the rows."""
+    # A backslash may or may not be an escape in SHOW ... LIKE. "_" matches it either way.
+    return literal(name.replace("\\", "_"))
+
+
+def number(value: int) -> Sql:
+    return keywords(str(value))
+
+
+def boolean(value: bool) -> Sql:
+    return keywords("TRUE" if value else "FALSE")
+
+
+def join(parts: Iterable[Sql], separator: LiteralString | str = " ") -> Sql:
+    """Concatenate fragments with a separator."""
+    pieces = tuple(parts)
+    text, redacted = separator.join([p.text for p in pieces]), separator.join([p.redacted for p in pieces])
+    return Sql(text, redacted, *_collect_sensitive(pieces))
+
+
+def sql(template: LiteralString, **parts: Sql) -> Sql:
+    """Fill a template written in code: `sql("DROP {type} {name}", type=keywords("TABLE"), name=identifier("T"))`."""
+    return Sql(
+        template.format(**{key: part.text for key, part in parts.items()}),
+        template.format(**{key: part.redacted for key, part in parts.items()}),
+        *_collect_sensitive(parts.values()),
+    )
+
+
+def _escape(value: str) -> str:
+    return value.replace("\\", "\\\\").replace("'", "''")
+
+
+def _collect_sensitive(parts: Collection[Sql]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    secrets = tuple(value for part in parts for value in part.secrets)
+    return secrets, tuple(text for part in parts for text in part.sensitive_sources)

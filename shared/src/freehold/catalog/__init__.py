@@ -1,0 +1,1 @@
+"""All kinds of both domains: registry, identity resolution, CRDs and RBAC."""

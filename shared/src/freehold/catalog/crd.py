@@ -1,0 +1,162 @@
+"""Generate CustomResourceDefinitions: structural schema, CEL rules, printer columns and names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from inspect import cleandoc
+from typing import Any
+
+from freehold.api.common import UNOBSERVED_GENERATION
+from freehold.api.model import Model, nested_model
+from freehold.api.resource import Resource, Rule
+from freehold.snowflake.kinds.registry import unsupported_reason
+from freehold.snowflake.model.property import Change, spec_fields
+from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
+
+_OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
+"""JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""
+
+_FORCE_NEW_HINT = f"the annotation {FORCE_NEW_ANNOTATION}: the object is dropped and created again."
+_CHANGE_NOTES = {Change.IDENTITY: "Can't be changed.", Change.RECREATE: f"A change needs {_FORCE_NEW_HINT}"}
+"""Sentences appended to the description of a field that cannot be altered in place."""
+_CONDITIONAL_RECREATE_NOTE = f"Some changes need {_FORCE_NEW_HINT}"
+
+NOT_SUPPORTED = "Not supported"
+"""Prefix of the description of a field that this release rejects."""
+
+
+def build_crd(resource: Resource) -> dict[str, Any]:
+    """Return the CustomResourceDefinition of a resource as a dict."""
+    path = resource.path
+    top: dict[str, Any] = {
+        "apiVersion": {"type": "string"},
+        "kind": {"type": "string"},
+        "metadata": {"type": "object"},
+        "spec": _build_spec_schema(resource),
+    }
+    version: dict[str, Any] = {
+        "name": path.version,
+        "served": True,
+        "storage": True,
+        "additionalPrinterColumns": [
+            {"name": c.name, "jsonPath": c.path, "type": c.type} | ({"priority": c.priority} if c.priority else {})
+            for c in resource.columns
+        ],
+        "selectableFields": [{"jsonPath": each} for each in resource.selectable],
+    }
+    if resource.status is not None:
+        top["status"] = {**structural_schema(resource.status), "default": {"observedGeneration": UNOBSERVED_GENERATION}}
+        version["subresources"] = {"status": {}}
+    description = cleandoc(resource.spec.__doc__ or "")
+    root: dict[str, Any] = {"type": "object", "description": description, "required": ["spec"], "properties": top}
+    _add_rules(root, resource.name_rules)
+    version["schema"] = {"openAPIV3Schema": _without_empty(root)}
+    return {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": path.crd_name},
+        "spec": {
+            "group": path.group,
+            "scope": "Namespaced" if path.namespaced else "Cluster",
+            "names": _without_empty(
+                {
+                    "kind": path.kind,
+                    "listKind": f"{path.kind}List",
+                    "plural": path.plural,
+                    "singular": path.kind.lower(),
+                    "shortNames": list(resource.short_names),
+                    "categories": list(resource.categories),
+                }
+            ),
+            "versions": [_without_empty(version)],
+        },
+    }
+
+
+def _build_spec_schema(resource: Resource) -> dict[str, Any]:
+    """Return the spec schema with its declared rules and the rules derived from its fields."""
+    spec = structural_schema(resource.spec)
+    _add_rules(spec, [*resource.rules, *_derive_rules(resource.spec, spec)])
+    return spec
+
+
+def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[Rule]:
+    """Yield the model-level rules derived from the fields, and add field-level and nested rules to `node_schema`."""
+    for attribute, info in model.model_fields.items():
+        if inner := nested_model(info.annotation):
+            node = node_schema["properties"][info.alias or attribute]
+            node = node.get("items", node)
+            _add_rules(node, _derive_rules(inner, node))
+    for each in spec_fields(model):
+        node = node_schema["properties"][each.name]
+        if reason := unsupported_reason(each):
+            node["description"] = f"{NOT_SUPPORTED}: {reason}. {node['description']}"
+            yield Rule(f"!has(self.{each.name})", f"NotSupported: {reason}", each.name)
+            continue
+        if each.property.change in _CHANGE_NOTES:
+            node["description"] += f" {_CHANGE_NOTES[each.property.change]}"
+        elif each.property.recreate_when is not None:
+            node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
+        if each.property.change is Change.IDENTITY:
+            _add_rules(node, [Rule("self == oldSelf", f"{each.name} can't be changed: {_IMMUTABLE_HINT}")])
+            if each.name not in node_schema.get("required", ()):
+                yield Rule(
+                    f"has(self.{each.name}) == has(oldSelf.{each.name})",
+                    f"{each.name} can't be added or removed: {_IMMUTABLE_HINT}",
+                    each.name,
+                )
+
+
+def _add_rules(node: dict[str, Any], rules: Iterable[Rule]) -> None:
+    if added := [rule.validation for rule in rules]:
+        node["x-kubernetes-validations"] = [*node.get("x-kubernetes-validations", ()), *added]
+
+
+_IMMUTABLE_HINT = "it is part of what the object is; make another resource, and delete this one when it isn't needed"
+
+
+def structural_schema(model: type[Model]) -> dict[str, Any]:
+    """Return the structural schema of a model."""
+    generated = model.model_json_schema(by_alias=True)
+    return _to_structural(generated, generated.get("$defs", {}))
+
+
+def _to_structural(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> dict[str, Any]:
+    """Convert one JSON Schema node. References are inlined and null is removed, since Kubernetes omits such fields."""
+    if "$ref" in node:
+        target = definitions[node["$ref"].rsplit("/", 1)[1]]
+        node = {**target, **{key: value for key, value in node.items() if key != "$ref"}}
+    if "anyOf" in node:
+        (only,) = (each for each in node["anyOf"] if each.get("type") != "null")
+        return _to_structural({**only, **{key: value for key, value in node.items() if key != "anyOf"}}, definitions)
+    if "const" in node:
+        node = {**{key: value for key, value in node.items() if key != "const"}, "enum": [node["const"]]}
+    result = {key: value for key, value in node.items() if key not in _OMITTED_KEYWORDS}
+    if isinstance(node.get("additionalProperties"), Mapping):
+        result["additionalProperties"] = _to_structural(node["additionalProperties"], definitions)
+    if "properties" in node:
+        result["properties"] = {name: _to_structural(each, definitions) for name, each in node["properties"].items()}
+    if "items" in node:
+        result["items"] = _to_structural(node["items"], definitions)
+    if result.get("type") == "integer":
+        result["format"] = "int64"
+    if "description" in result:
+        result["description"] = " ".join(result["description"].split())
+    if "default" in result and (default := _without_null(result.pop("default"))) is not None:
+        result["default"] = default
+    return _without_empty(result)
+
+
+def _without_empty(node: Mapping[str, Any]) -> dict[str, Any]:
+    """Return one level of a CRD without the empty values that the API server drops (Go's `omitempty`).
+
+    A manifest that has them never equals the stored object, so GitOps tools report it as out of sync. An empty
+    default and a bound of 0 are stored.
+    """
+    return {key: value for key, value in node.items() if value or key == "default" or type(value) in (int, float)}
+
+
+def _without_null(value: Any) -> Any:
+    if isinstance(value, Mapping):
+        return {key: kept for key, each in value.items() if (kept := _without_null(each)) is not None}
+    return value

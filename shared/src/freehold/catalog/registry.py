@@ -1,0 +1,64 @@
+"""Registry of all custom resources, and helpers for disabled kinds.
+
+It combines the Snowflake kinds with the custom kinds, such as the PostgreSQL ones. A kind that the installation has
+disabled is not watched, admitted or reconciled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from difflib import get_close_matches
+from types import MappingProxyType
+
+from freehold.api.resource import Domain, Resource
+from freehold.claims.declaration import CustomKind, DeclaredKind
+from freehold.claims.model import CLAIM
+from freehold.postgres.api.cluster import CLUSTER
+from freehold.postgres.api.cluster_class import CLUSTER_CLASS
+from freehold.postgres.api.database import DATABASE
+from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+
+CUSTOM_KINDS: Mapping[str, CustomKind] = MappingProxyType(
+    {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE)}
+)
+"""Custom kinds by name."""
+
+DECLARED_KINDS: Mapping[str, DeclaredKind] = MappingProxyType({**KINDS, **CUSTOM_KINDS})
+"""Snowflake kinds and custom kinds by name."""
+
+RESOURCES: tuple[Resource, ...] = (
+    CLAIM,
+    PROVIDER_CONFIG,
+    *(each.resource for each in DECLARED_KINDS.values()),
+)
+"""All custom resources, including Claim and ProviderConfig."""
+
+
+OPTIONAL_KINDS = tuple(name for name, each in DECLARED_KINDS.items() if each.domain is not Domain.POSTGRES)
+"""Kinds that can be disabled individually. The PostgreSQL kinds are disabled together, with their controller."""
+
+
+def parse_disabled_kinds(text: str) -> frozenset[str]:
+    """Parse a comma-separated list of disabled kinds.
+
+    Raises:
+        ValueError: A kind is unknown or cannot be disabled.
+    """
+    kinds = frozenset(filter(None, map(str.strip, text.split(","))))
+    if unknown := min(kinds.difference(OPTIONAL_KINDS), default=None):
+        suggestions = get_close_matches(unknown, OPTIONAL_KINDS) or OPTIONAL_KINDS
+        raise ValueError(f"{unknown!r} is no kind that can be disabled; these are: {', '.join(suggestions)}")
+    return kinds
+
+
+def disabled_kind_message(kind: str) -> str:
+    """Return the error message for a resource of a disabled kind."""
+    return f"kind {kind} is disabled in this installation: have it taken out of disabledKinds in the chart's values"
+
+
+def disabled_reference_message(kind: str, namespace: str, name: str) -> str:
+    """Return the error message for a reference to a resource of a disabled kind."""
+    return f"{kind} {namespace}/{name} can't be referred to, since {disabled_kind_message(kind)}, or do without the reference"

@@ -1,0 +1,287 @@
+"""Resolve a resource to the identities it manages, by reading its parents and its ProviderConfig.
+
+Only names are needed, so a parent must exist but does not have to be ready.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import TypeVar
+
+from pydantic import ValidationError
+
+from freehold.api.model import Model
+from freehold.api.resource import ResourceType
+from freehold.base.identifiers import qualified
+from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY, CustomKind
+from freehold.claims.model import Account
+from freehold.kube.client import KubeClient
+from freehold.kube.errors import ApiError, NotFound
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import ResourceRef, find_references
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+
+T = TypeVar("T")
+
+ResourceGetter = Callable[[ResourceType, str, str], Awaitable[Object | None]]
+"""Reads a resource by type, namespace and name. Returns None if it does not exist and raises `ApiError` on failure."""
+
+
+@dataclass(frozen=True, slots=True)
+class Provider:
+    """The ProviderConfig of a resource.
+
+    Attributes:
+        account: Account verified by a login, or None before the first login.
+    """
+
+    namespace: str
+    name: str
+    spec: ProviderConfigSpec
+    account: Account | None
+
+    @classmethod
+    def from_object(cls, obj: Object) -> Provider:
+        """Parse a ProviderConfig.
+
+        Raises:
+            pydantic.ValidationError: This release cannot parse the spec.
+        """
+        status_account = obj.status.get("account")
+        account = Account(key=status_account["key"], name=status_account["name"]) if status_account else None
+        # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
+        return cls(obj.namespace, obj.name, obj.parsed(ProviderConfigSpec), account)
+
+
+@dataclass(frozen=True, slots=True)
+class Resolved:
+    """A resource whose references were all resolved.
+
+    Attributes:
+        names: Name of the object, or the bindings, that the resource manages.
+    """
+
+    kind: Kind
+    provider: Provider
+    names: tuple[Name | Binding, ...]
+
+    @property
+    def parts(self) -> tuple[str, ...]:
+        """Exact name parts of the object, outermost first. Empty for a binding kind."""
+        return next((name.parts for name in self.names if isinstance(name, Name)), ())
+
+    @property
+    def identities(self) -> tuple[Identity, ...] | None:
+        """Sorted, unique identities, or None until the account is verified."""
+        account = self.provider.account
+        if account is None:
+            return None
+        return tuple(sorted({Identity(account.key, self.kind.object_class, name) for name in self.names}))
+
+
+@dataclass(frozen=True, slots=True)
+class Unresolved:
+    """A reference that points to a missing or invalid resource.
+
+    Attributes:
+        problem: Description that follows the reference in a message.
+        provider: The resource's ProviderConfig, if it was found.
+    """
+
+    ref: ResourceRef
+    problem: str
+    provider: Provider | None = None
+
+    def __str__(self) -> str:
+        return f"{self.ref} {self.problem}"
+
+
+class _ResolveError(Exception):
+    def __init__(self, ref: ResourceRef, problem: str) -> None:
+        self.ref = ref
+        self.problem = problem
+
+
+def live_getter(kube: KubeClient) -> ResourceGetter:
+    """Return a getter that reads directly from the API server."""
+
+    async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
+        try:
+            return await kube.get(path, name, namespace)
+        except NotFound:
+            return None
+
+    return get
+
+
+async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Resolved | Unresolved:
+    """Resolve the ProviderConfig of a resource and the names that it manages.
+
+    Raises:
+        InvalidName: The resource or a parent has a name that is invalid in Snowflake.
+        ApiError: A read failed.
+    """
+    provider = None
+    try:
+        provider = await _get_provider(namespace, spec, get)
+        return Resolved(kind, provider, await _resolve_names(kind, namespace, spec, get))
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem, provider)
+
+
+async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> str | None:
+    """Return an error message if a reference that must stay in the object's schema points to another schema.
+
+    References that cannot be resolved yet are skipped.
+
+    Raises:
+        InvalidName: A name is invalid in Snowflake.
+        ApiError: A read failed.
+    """
+    references = [reference for reference in find_references(spec, namespace) if reference.same_schema]
+    own = await resolve(kind, namespace, spec, get) if references else None
+    for reference in references:
+        target_kind = KINDS[reference.kind]
+        obj = await get(target_kind.resource.path, reference.namespace, reference.name)
+        other = await resolve(target_kind, reference.namespace, obj.parsed(target_kind.spec), get) if obj else None
+        if not isinstance(own, Resolved) or not isinstance(other, Resolved):
+            continue
+        if (other_schema := other.parts[:-1]) != (own_schema := own.parts[:-1]):
+            return f"{reference} lies in schema {qualified(other_schema)}, and not in {qualified(own_schema)}: refer to one beside it"
+    return None
+
+
+async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:
+    """Resolve only the ProviderConfig of a resource.
+
+    Raises:
+        ApiError: A read failed.
+    """
+    try:
+        return await _get_provider(namespace, spec, get)
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem)
+
+
+async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
+    """Return whether a resource claims an identity, or None if that cannot be determined."""
+    if custom_kind := CUSTOM_KINDS.get(resource.kind):
+        return await _custom_kind_resolves_to(custom_kind, resource, identity, get)
+    kind = KINDS.get(resource.key.kind)
+    if kind is None:
+        return None
+    try:
+        spec = resource.parsed(kind.spec)
+        resolved = await resolve(kind, resource.namespace, spec, get)
+    except (ApiError, ValueError):
+        return None
+    if spec.management_policies.observe_only:
+        return False
+    if isinstance(resolved, Unresolved) or resolved.identities is None:
+        return None
+    return any(each.hash == identity.hash or _covers(each, identity) for each in resolved.identities)
+
+
+def _covers(declared: Identity, identity: Identity) -> bool:
+    bulk_grant = bulk_grants.parse_bulk_grant(declared.name)
+    return bulk_grant is not None and declared.account == identity.account and bulk_grant.covers(identity.name)
+
+
+async def resolve_account(
+    custom_kind: CustomKind, spec: Model, namespace: str, get: ResourceGetter
+) -> Account | Unresolved:
+    """Resolve the account that contains the identities of a custom kind's resource.
+
+    Raises:
+        ApiError: A read failed.
+    """
+    if custom_kind.account is None:
+        return Account(key=KUBERNETES_ACCOUNT_KEY, name="Kubernetes")
+    ref = custom_kind.account.get_ref(spec, namespace)
+    try:
+        obj = await _get_required(ref, custom_kind.account.path, get)
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem)
+    return account_from_object(obj)
+
+
+def account_from_object(obj: Object) -> Account:
+    """Return the account that a resource represents. Recreating the resource yields a different account."""
+    name = f"{obj.namespace}/{obj.name}"
+    return Account(key=f"{name}/{obj.uid}", name=name)
+
+
+async def _custom_kind_resolves_to(
+    custom_kind: CustomKind, resource: Object, identity: Identity, get: ResourceGetter
+) -> bool | None:
+    try:
+        spec = custom_kind.resource.spec.model_validate(resource.spec)
+        account = await resolve_account(custom_kind, spec, resource.namespace, get)
+    except (ApiError, ValidationError):
+        return None
+    if isinstance(account, Unresolved):
+        return None
+    return identity in custom_kind.claims(spec, resource.key, account.key)
+
+
+async def _get_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider:
+    reference = spec.provider_ref
+    ref = ResourceRef(PROVIDER_CONFIG.kind, reference.namespace or namespace, reference.name, "providerRef")
+    obj = await _get_required(ref, PROVIDER_CONFIG.path, get)
+    return _parse_spec(ref, partial(Provider.from_object, obj))
+
+
+async def _resolve_names(
+    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
+) -> tuple[Name | Binding, ...]:
+    computation = kind.resolve_names(spec, namespace, KINDS)
+    try:
+        ref = next(computation)
+        while True:
+            parent = KINDS[ref.kind]
+            obj = await _get_required(ref, parent.resource.path, get)
+            ref = computation.send(_parse_spec(ref, partial(parent.spec.model_validate, obj.spec)))
+    except StopIteration as finished:
+        names: tuple[Name | Binding, ...] = finished.value
+        return names
+
+
+async def _get_required(ref: ResourceRef, path: ResourceType, get: ResourceGetter) -> Object:
+    obj = await get(path, ref.namespace, ref.name)
+    if obj is None:
+        raise _ResolveError(ref, "doesn't exist")
+    return obj
+
+
+def _parse_spec(ref: ResourceRef, parse: Callable[[], T]) -> T:
+    try:
+        return parse()
+    except ValidationError as error:
+        raise _ResolveError(
+            ref, f"has a spec that this release can't read: {format_validation_error(error)}"
+        ) from error
+
+
+_MAX_LISTED_ERRORS = 5
+"""Validation errors listed in one message. The rest are only counted."""
+_MAX_FORMATTED_ERRORS = 1000
+"""Above this count, formatting the errors would take longer than a request may."""
+
+
+def format_validation_error(error: ValidationError) -> str:
+    """Format validation errors as one line."""
+    if error.error_count() > _MAX_FORMATTED_ERRORS:
+        return f"{error.error_count()} faults"
+    errors = error.errors(include_url=False, include_context=False, include_input=False)
+    messages = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in errors[:_MAX_LISTED_ERRORS]]
+    return "; ".join(
+        [*messages, f"and {len(errors) - len(messages)} more"] if len(errors) > len(messages) else messages
+    )

@@ -1,0 +1,1 @@
+"""The Claim resource, which gives each external object one owner. Independent of any kind."""

@@ -1,0 +1,89 @@
+"""Declaration of a custom kind, which manages no Snowflake object and has its own reconciler.
+
+As for Snowflake kinds, the CRD, RBAC rules, admission checks and claims are derived from the declaration.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.api.resource import Domain, Resource, ResourceType
+from freehold.base.identity import Binding, Identity
+from freehold.claims.model import ClaimedIdentity
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import ResourceRef
+from freehold.snowflake.sql.script import ScriptPolicy
+
+KUBERNETES_ACCOUNT_KEY = "kubernetes"
+"""Account key for the identities of Kubernetes objects."""
+
+
+@dataclass(frozen=True)
+class AccountReference:
+    """Reference to the resource that represents the account of a custom kind's identities.
+
+    Attributes:
+        get_ref: Maps (spec, namespace) to the reference.
+    """
+
+    path: ResourceType
+    get_ref: Callable[[Any, str], ResourceRef]
+
+
+@dataclass(frozen=True)
+class CustomKind:
+    """A kind with its own reconciler.
+
+    Attributes:
+        domain: Controller that reconciles the kind.
+        account: Resource whose UID identifies the account. None for identities of Kubernetes objects.
+        identities: Maps (spec, resource key, account key) to the sorted identities to claim. None if the kind claims
+            nothing.
+        validate: Returns the errors in a spec that the schema cannot detect, one sentence each.
+        denials: Maps (spec, policy) to messages for everything that the installation does not allow.
+        names: Returns the names in a spec that are checked against the ProviderConfig's allowlists.
+        validate_update: Maps the (old, new) resource to the reason the update is denied, or None.
+        warnings: Returns messages for settings that are valid but probably wrong.
+        format_identity: Formats an identity for messages. Defaults to kind, name and account.
+        privileged: True if the kind is so powerful that the `edit` role must not grant it.
+        child_types: Resource types that the controller creates, updates and deletes for the kind.
+    """
+
+    resource: Resource
+    domain: Domain
+    account: AccountReference | None = None
+    identities: Callable[[Any, Key, str], tuple[Identity, ...]] | None = None
+    validate: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
+    denials: Callable[[Any, ScriptPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
+    names: Callable[[Any], tuple[Binding, ...]] = lambda _spec: ()
+    validate_update: Callable[[Object, Object], str | None] = lambda _old, _new: None
+    warnings: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
+    format_identity: Callable[[ClaimedIdentity], str] | None = None
+    privileged: bool = False
+    child_types: tuple[ResourceType, ...] = ()
+
+    @property
+    def name(self) -> str:
+        """Name of the kind, in CamelCase."""
+        return self.resource.kind
+
+    @property
+    def object_class(self) -> str:
+        """Namespace class of the kind's identities."""
+        return self.name.upper()
+
+    def claims(self, spec: Any, resource: Key, account: str) -> tuple[Identity, ...]:
+        """Return the sorted identities that a resource claims in the account with the given key."""
+        return self.identities(spec, resource, account) if self.identities else ()
+
+    @property
+    def uses_provider(self) -> bool:
+        """True if the spec refers to a ProviderConfig."""
+        return "provider_ref" in self.resource.spec.model_fields
+
+
+DeclaredKind = Kind | CustomKind
+"""Any kind that users declare and a controller reconciles."""

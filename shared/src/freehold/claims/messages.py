@@ -1,0 +1,67 @@
+"""Messages about ownership conflicts, used in admission responses and conditions."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.claims.model import Claim, Holder
+from freehold.claims.rules import TRANSFER_ANNOTATION
+
+
+class OwnerDetail(StrEnum):
+    """How much of an owner is told to others."""
+
+    FULL = "full"
+    """Kind, namespace and name."""
+    NAMESPACE = "namespace"
+    """Reveal the owner's kind, namespace and name within its own namespace, and only its kind elsewhere."""
+    NONE = "none"
+    """That there is one."""
+
+
+def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
+    """Return the message for an object that another resource owns, including the possible remedies."""
+    message = (
+        f"{_format_object(claim, requester)} is owned by {_format_owner(claim, requester, detail)}: choose another name"
+    )
+    if not _may_name_owner(claim, requester, detail):
+        return f"{message}, or ask who runs Freehold to have it given up"
+    message = f"{message}, or delete that resource first (its deletionPolicy says what becomes of the object)"
+    if claim.spec.holder.kind != requester.kind:
+        return message
+    return f"{message}, or annotate it {TRANSFER_ANNOTATION}={requester.namespaced_name} before that, and the object comes over"
+
+
+def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
+    """Return the message for a transfer target that waits for the current owner to be deleted."""
+    owner = _format_owner(claim, requester, detail)
+    return f"{_format_object(claim, requester)} comes over from {owner} when that is deleted: nothing is dropped by it"
+
+
+def holder_unknown_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
+    """Return the message for a claim whose holder's liveness is unknown."""
+    owner = _format_owner(claim, requester, detail)
+    return (
+        f"{_format_object(claim, requester)} is claimed by {owner}, and it isn't known whether that still stands for it"
+    )
+
+
+def _format_object(claim: Claim, requester: Holder) -> str:
+    claimed, custom_kind = claim.spec.identity, CUSTOM_KINDS.get(requester.kind)
+    if custom_kind and custom_kind.format_identity:
+        return custom_kind.format_identity(claimed)
+    return f"{requester.kind} {claimed.fqn} in account {claimed.account.name}"
+
+
+def _may_name_owner(claim: Claim, requester: Holder, detail: OwnerDetail) -> bool:
+    return detail is OwnerDetail.FULL or (
+        detail is OwnerDetail.NAMESPACE and claim.spec.holder.namespace == requester.namespace
+    )
+
+
+def _format_owner(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
+    owner = claim.spec.holder
+    if _may_name_owner(claim, requester, detail):
+        return str(owner)
+    return "another resource" if detail is OwnerDetail.NONE else f"a {owner.kind} in another namespace"

@@ -1,0 +1,123 @@
+"""Pure rules for claims: liveness, takeover, transfer and the classification of stale claims."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import Enum
+
+from freehold.base.identity import Binding, Identity
+from freehold.claims.model import Claim, ClaimSpec, Holder
+
+GRACE_PERIOD = timedelta(seconds=90)
+"""Time for which a claim is live without its holder. It exceeds the API server's request timeout of 60 seconds."""
+TRANSFER_ANNOTATION = "freehold.dev/hand-over-to"
+"""Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind."""
+_NAMESPACED_NAME = re.compile(r"([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)")
+
+
+class Liveness(Enum):
+    """Whether a claim still blocks other resources."""
+
+    LIVE = "live"
+    FREE = "free"
+    UNKNOWN = "unknown"
+
+
+def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_resolves: bool | None) -> Liveness:
+    """Return the liveness of a claim.
+
+    Args:
+        now: Time on the API server's clock.
+        holder_exists: Whether a resource with the holder's kind, namespace and name exists, with any UID. None if
+            unknown.
+        still_resolves: Whether that resource still resolves to the claim's identity. None if unknown.
+    """
+    since = claim.held_since
+    if since is None or now - since < GRACE_PERIOD:
+        return Liveness.LIVE
+    if holder_exists is None:
+        return Liveness.UNKNOWN
+    if not holder_exists:
+        return Liveness.FREE
+    if claim.spec.evidence is not None or still_resolves:
+        # A holder with proof still owns the object, even while it reports IdentityChanged or has a REVOKE pending.
+        return Liveness.LIVE
+    return Liveness.UNKNOWN if still_resolves is None else Liveness.FREE
+
+
+def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
+    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder.
+
+    Args:
+        now: Time on the API server's clock.
+    """
+    taken = transfer_claim(claim, requester, now)
+    if claim.spec.holder.is_same(requester):
+        return taken
+    return taken.model_copy(update={"evidence": None, "mark": None, "intent": None, "progress": None})
+
+
+def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
+    """Return the transfer target named in a holder's annotations, with an empty UID.
+
+    Return None unless the value is exactly the namespace/name of another resource.
+    """
+    match = _NAMESPACED_NAME.fullmatch(annotations.get(TRANSFER_ANNOTATION, ""))
+    if match is None or match[0] == holder.namespaced_name:
+        return None
+    return holder.model_copy(update={"namespace": match[1], "name": match[2], "uid": "", "since": None})
+
+
+def transfer_claim(claim: Claim, target: Holder, now: datetime) -> ClaimSpec:
+    """Return the spec of a claim after a transfer. Everything recorded about the object is kept.
+
+    Args:
+        now: Time on the API server's clock.
+    """
+    return claim.spec.model_copy(update={"holder": target.model_copy(update={"since": now})})
+
+
+def is_collectable(claim: Claim, state: Liveness) -> bool:
+    """Return True if a claim may be deleted, because it is free and its holder cannot own the object."""
+    return state is Liveness.FREE and not claim.spec.may_own_object
+
+
+@dataclass(frozen=True, slots=True)
+class StaleClaims:
+    """Claims of a resource for identities that it no longer resolves to.
+
+    Attributes:
+        unused: Claims with no recorded object. They are released.
+        bound: Bindings that may be set. They are unbound.
+        pinned: Objects, or bindings in another account. They block the resource from managing anything else.
+    """
+
+    unused: tuple[Claim, ...]
+    bound: tuple[Claim, ...]
+    pinned: tuple[Claim, ...]
+
+
+def find_stale_claims(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
+    """Classify the claims of a resource that match none of its current identities.
+
+    Args:
+        held: All claims of the resource.
+        identities: Current identities of the resource, all in one account.
+    """
+    current, accounts = {each.hash for each in identities}, {each.account for each in identities}
+    stale = [each for each in held if each.name not in current]
+    owning = [each for each in stale if each.spec.may_own_object]
+    bound = [each for each in owning if _is_binding_in(each, accounts)]
+    return StaleClaims(
+        unused=tuple(each for each in stale if each not in owning),
+        bound=tuple(bound),
+        pinned=tuple(each for each in owning if each not in bound),
+    )
+
+
+def _is_binding_in(claim: Claim, accounts: Collection[str]) -> bool:
+    identity = claim.spec.identity.identity
+    return isinstance(identity.name, Binding) and identity.account in accounts

@@ -1,0 +1,110 @@
+"""Uncached reads and compare-and-set writes of Claims."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncGenerator, Callable, Sequence
+from contextlib import suppress
+from datetime import datetime
+
+from freehold.catalog.resolve import ResourceGetter, live_getter
+from freehold.claims.model import CLAIM, HOLDER_LABEL, OWNER_ANNOTATION, Claim, ClaimSpec, Holder
+from freehold.kube.client import KubeClient
+from freehold.kube.errors import NotFound
+from freehold.kube.objects import Object
+
+_READ_BATCH_SIZE = 16
+
+
+class ClaimStore:
+    """Access to the Claims of one cluster. All methods raise `ApiError` if a request fails."""
+
+    def __init__(
+        self, kube: KubeClient, *, get: ResourceGetter | None = None, now: Callable[[], datetime] | None = None
+    ) -> None:
+        """Create a store.
+
+        Args:
+            get: Reads other resources. Defaults to live reads, which ownership decisions require.
+            now: Returns the API server's time. Defaults to the client's `server_time`.
+        """
+        self._kube = kube
+        self.get: ResourceGetter = get or live_getter(kube)
+        self.now = now or (lambda: kube.server_time)
+
+    async def read(self, name: str) -> Claim | None:
+        """Return the claim with the given identity hash, or None."""
+        try:
+            return parse_claim(await self._kube.get(CLAIM.path, name))
+        except NotFound:
+            return None
+
+    async def create(self, claim: Claim) -> Claim:
+        """Create a claim. Its name is the identity hash, so etcd decides between concurrent requests.
+
+        Raises:
+            AlreadyExists: The identity is already claimed.
+        """
+        return parse_claim(await self._kube.create(CLAIM.path, _build_body(claim, claim.spec)))
+
+    async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
+        """Replace the spec of a claim by compare-and-set.
+
+        Raises:
+            Conflict: The claim changed after it was read.
+            NotFound: The claim was deleted.
+        """
+        return parse_claim(await self._kube.replace(CLAIM.path, _build_body(claim, spec)))
+
+    async def delete(self, claim: Claim) -> None:
+        """Delete a claim if it is unchanged. A claim that no longer exists is ignored.
+
+        Raises:
+            Conflict: The claim changed after it was read.
+        """
+        with suppress(NotFound):
+            await self._kube.delete(CLAIM.path, claim.name, uid=claim.uid, resource_version=claim.resource_version)
+
+    async def read_all(self, names: Sequence[str]) -> dict[str, Claim | None]:
+        """Read several claims by name, in small batches so that thousands of reads do not starve other requests."""
+        claims: list[Claim | None] = []
+        for first in range(0, len(names), _READ_BATCH_SIZE):
+            claims += await asyncio.gather(*map(self.read, names[first : first + _READ_BATCH_SIZE]))
+        return dict(zip(names, claims, strict=True))
+
+    async def list_by_holder(self, holder: Holder) -> tuple[Claim, ...]:
+        """Return all claims that a resource holds, regardless of its current identity."""
+        selector = f"{HOLDER_LABEL}={holder.label}"
+        return tuple([claim async for page in self.pages(label_selector=selector) for claim in page])
+
+    async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
+        """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""
+        async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
+            yield tuple(parse_claim(each) for each in page.objects)
+
+
+def parse_claim(stored: Object) -> Claim:
+    """Convert an API object to a `Claim`."""
+    return Claim(
+        name=stored.name,
+        resource_version=stored.resource_version,
+        uid=stored.uid,
+        created=stored.created,
+        spec=ClaimSpec.model_validate(stored.spec),
+    )
+
+
+def _build_body(claim: Claim, spec: ClaimSpec) -> dict[str, object]:
+    metadata: dict[str, object] = {
+        "name": claim.name,
+        "labels": {HOLDER_LABEL: spec.holder.label},
+        "annotations": {OWNER_ANNOTATION: spec.holder.namespaced_name},
+    }
+    if claim.uid:
+        metadata |= {"uid": claim.uid, "resourceVersion": claim.resource_version}
+    return {
+        "apiVersion": CLAIM.path.api_version,
+        "kind": CLAIM.kind,
+        "metadata": metadata,
+        "spec": spec.model_dump(mode="json", by_alias=True, exclude_none=True),
+    }

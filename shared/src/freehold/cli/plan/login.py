@@ -1,0 +1,124 @@
+"""Snowflake logins for read-only commands, with the ProviderConfig's credentials or the user's own."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from freehold.catalog.resolve import Provider, ResourceGetter
+from freehold.kube.errors import ApiError
+from freehold.kube.objects import SECRETS
+from freehold.snowflake.client.credentials import KeyPair
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.model.secrets import SecretKeyReference
+from freehold.snowflake.provider.authentication import Credentials, secret_name
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy
+
+USER_VARIABLE, ROLE_VARIABLE = "SNOWFLAKE_USER", "SNOWFLAKE_ROLE"
+"""Environment variables that override the user and role. Snowflake CLI uses the same names."""
+
+_CREDENTIAL_VARIABLES = {
+    "SNOWFLAKE_PRIVATE_KEY_RAW": "KeyPair",
+    "SNOWFLAKE_TOKEN": "ProgrammaticAccessToken",
+    "SNOWFLAKE_PASSWORD": "UsernamePassword",
+}
+"""Environment variables that hold the user's credential, with their authentication types."""
+
+
+@dataclass(frozen=True, slots=True)
+class PlanLogin:
+    """Connection settings for planning, and the identity that the controllers would use.
+
+    Attributes:
+        role: Role that would own created objects.
+        user: Exact name of the ProviderConfig's user. Empty before its first login.
+        fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
+    """
+
+    settings: ConnectionSettings
+    role: str
+    user: str
+    fingerprint: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class LoginResolver:
+    """Builds the logins for a plan.
+
+    Attributes:
+        get: Reads resources, including Secrets.
+        policy: Restricts the hosts that may be connected to.
+        environment: Environment variables, which may override the user of the ProviderConfig.
+    """
+
+    get: ResourceGetter
+    policy: LoginPolicy
+    environment: Mapping[str, str] = field(repr=False)
+
+    async def resolve(self, provider: Provider, use_role: str | None) -> PlanLogin:
+        """Return the login for a resource, given its verified ProviderConfig and its useRole.
+
+        Raises:
+            ConfigurationError: No usable login is configured.
+            ApiError: An API request failed.
+        """
+        namespace, name = provider.namespace, provider.name
+        config = await self.get(PROVIDER_CONFIG.path, namespace, name)
+        status = config.status if config else {}
+        owner_role = use_role or provider.spec.role or str(status.get("role") or "")
+        spec, secret = await self._spec_and_secret(provider)
+        settings = build_connection_settings(
+            spec,
+            namespace=namespace,
+            name=name,
+            secret=secret,
+            policy=self.policy,
+            account_key=provider.account.key if provider.account else None,
+        )
+        credential = settings.credential
+        fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
+        return PlanLogin(
+            settings.with_role(self.environment.get(ROLE_VARIABLE) or owner_role or None),
+            owner_role,
+            str(status.get("user") or ""),
+            "" if USER_VARIABLE in self.environment else fingerprint,
+        )
+
+    async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
+        """Return the decoded data of a Secret, or None if it does not exist.
+
+        Raises:
+            ConfigurationError: The user cannot read the Secret.
+        """
+        try:
+            secret = await self.get(SECRETS, namespace, name)
+        except ApiError as error:
+            raise ConfigurationError(
+                f"Secret {namespace}/{name} can't be read: {error.message}. Ask for that right, or log in yourself by "
+                f"{USER_VARIABLE} and one of {', '.join(_CREDENTIAL_VARIABLES)}"
+            ) from error
+        values = secret.raw.get("data") or {} if secret else None
+        return None if values is None else {key: base64.b64decode(value) for key, value in values.items()}
+
+    async def _spec_and_secret(self, provider: Provider) -> tuple[ProviderConfigSpec, Mapping[str, bytes] | None]:
+        user = self.environment.get(USER_VARIABLE)
+        if user is None:
+            name = secret_name(provider.spec.model_dump(by_alias=True, exclude_none=True))
+            return provider.spec, await self.read_secret(provider.namespace, name) if name else None
+        variable = next((each for each in _CREDENTIAL_VARIABLES if self.environment.get(each)), None)
+        if variable is None:
+            raise ConfigurationError(
+                f"{USER_VARIABLE} is set, but none of {', '.join(_CREDENTIAL_VARIABLES)}: set what {user} logs in with"
+            )
+        reference = SecretKeyReference(name="environment", key=variable)
+        overrides = {
+            "user": user,
+            "authentication_type": _CREDENTIAL_VARIABLES[variable],
+            "credentials": Credentials(secret_ref=reference),
+            "oauth": None,
+            "workload_identity": None,
+        }
+        return provider.spec.model_copy(update=overrides), {variable: self.environment[variable].encode()}

@@ -1,0 +1,395 @@
+"""Plan the changes to Snowflake objects, in dependency order.
+
+Uses the same decision functions as the controllers, on live reads of the cluster and the account. Nothing is written to
+either.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from graphlib import CycleError, TopologicalSorter
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.registry import DECLARED_KINDS
+from freehold.catalog.resolve import Provider, Resolved, ResourceGetter, Unresolved, live_getter, resolve
+from freehold.claims.acquire import TransferPending, acquire
+from freehold.claims.model import Claim, ClaimSpec, Holder, new_claim
+from freehold.claims.rules import find_stale_claims
+from freehold.claims.store import ClaimStore
+from freehold.cli import explanation
+from freehold.cli.explanation import CheckResult, explain_with_stored
+from freehold.cli.manifests import manifest_namespace
+from freehold.cli.plan import prospect
+from freehold.cli.plan.login import LoginResolver, PlanLogin
+from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import get_conditions
+from freehold.kube.objects import SECRETS, Key, Object
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import SecretValues
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import (
+    find_references,
+    find_secret_references,
+    with_resolved_names,
+    with_secret_values,
+)
+from freehold.snowflake.model.secrets import build_secret_input
+from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.observer.grants import expand_identities
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import decide_deletion, diff, hashes, state
+from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.state import ReconcileInput
+from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.sql.query_tag import QueryTag
+
+
+class DependencyCycleError(ValueError):
+    """The resources in `members` depend on each other in a cycle."""
+
+    def __init__(self, members: tuple[Key, ...]) -> None:
+        cycle = " -> ".join(map(str, members))
+        super().__init__(f"these resources wait for each other: {cycle}. Leave one of the references out")
+        self.members = tuple(dict.fromkeys(members))
+
+
+def topological_levels(dependencies: Mapping[Key, Iterable[Key]]) -> Iterator[tuple[Key, ...]]:
+    """Yield resources in levels, each of which depends only on earlier levels.
+
+    Args:
+        dependencies: Dependencies of each resource. Those that are not keys of the mapping are ignored.
+
+    Raises:
+        DependencyCycleError: The dependencies contain a cycle.
+    """
+    sorter = TopologicalSorter(
+        {key: [each for each in needed if each in dependencies and each != key] for key, needed in dependencies.items()}
+    )
+    try:
+        sorter.prepare()
+    except CycleError as error:
+        raise DependencyCycleError(tuple(error.args[1])) from error
+    while sorter.is_active():
+        ready = sorter.get_ready()
+        yield tuple(sorted(ready))
+        sorter.done(*ready)
+
+
+def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
+    """Wrap `get` so that the manifests take precedence over stored resources."""
+
+    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
+        return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
+
+    return get_overlaid
+
+
+def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object:
+    """Return the resource as it would be after applying the manifest. Existing annotations are preserved."""
+    key = {"name": manifest["metadata"]["name"], "namespace": manifest_namespace(manifest)}
+    stored_metadata = stored.metadata if stored else {}
+    annotations = {**(stored_metadata.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
+    metadata = {**stored_metadata, **manifest["metadata"], **key, "annotations": annotations}
+    return Object({**manifest, "metadata": metadata, "status": stored.status if stored else {}})
+
+
+def resource_holder(resource: Object) -> Holder:
+    """Return the claim holder that represents a resource."""
+    group = DECLARED_KINDS[resource.kind].resource.path.group
+    return Holder(group=group, kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+
+
+MAX_CONCURRENT_RESOURCES = 8
+
+
+class ResourceDenied(Exception):
+    """The resource would be denied or would not be reconciled."""
+
+
+@dataclass(slots=True)
+class SnowflakePlanner:
+    """Plans the Snowflake manifests of one command.
+
+    Attributes:
+        manifests: The resources as they would be after applying.
+        configs: The ProviderConfigs among the manifests, also as applied.
+        dependencies: For each resource, the resources that it references or that contain its objects.
+        identities: The objects that each resource manages.
+        entries: Entries planned so far.
+        drops: Number of planned drops of objects that hold data, by ProviderConfig.
+    """
+
+    kube: KubeClient
+    snowflake: SnowflakeClient
+    logins: LoginResolver
+    manifests: Mapping[Key, Object]
+    configs: Mapping[Key, Object] = field(default_factory=dict)
+    dependencies: dict[Key, set[Key]] = field(default_factory=dict)
+    identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
+    entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
+    drops: Counter[Key] = field(default_factory=Counter)
+
+    @property
+    def get(self) -> ResourceGetter:
+        """Reads resources as they would be after applying the manifests."""
+        return overlay_manifests(live_getter(self.kube), {**self.configs, **self.manifests})
+
+    async def plan(self, on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
+        """Return the plan entries in dependency order. Call `on_progress` after each resource.
+
+        Raises:
+            ApiError: An API request failed.
+        """
+        for each in self.manifests.values():
+            await self._register(each)
+        for key, identities in self.identities.items():
+            self.dependencies[key] |= {
+                each for each in self.identities if any(map(self._contained_in(each), identities))
+            }
+        try:
+            levels = list(topological_levels(self.dependencies))
+        except DependencyCycleError as cycle:
+            return [PlanEntry(key, "", PlanAction.REFUSE, reason=str(cycle)) for key in cycle.members]
+        semaphore = asyncio.Semaphore(MAX_CONCURRENT_RESOURCES)
+
+        async def plan_one(key: Key) -> None:
+            async with semaphore:
+                self.entries[key] = await self._plan_resource(self.manifests[key])
+                on_progress()
+
+        for level in levels:
+            await asyncio.gather(*map(plan_one, level))
+        return [entry for level in levels for key in level for entry in self.entries[key]]
+
+    async def prune(self, resource: Object) -> Sequence[PlanEntry]:
+        """Plan the deletion of a resource that no manifest declares."""
+        kind = KINDS[resource.kind]
+        try:
+            spec = kind.spec.model_validate(resource.spec)
+            resolved = await self._resolve(kind, resource.namespace, spec)
+            login = await self.logins.resolve(resolved.provider, spec.use_role)
+            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
+        except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
+            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
+
+    def _contained_in(self, outer: Key) -> Callable[[Identity], bool]:
+        """Return a predicate that tests whether an object is contained in an object of the resource `outer`."""
+        return lambda inner: any(each.contains(inner) for each in self.identities[outer])
+
+    async def _register(self, resource: Object) -> None:
+        """Record the dependencies and identities of a resource. An invalid resource is skipped and reported later."""
+        kind = KINDS[resource.kind]
+        self.dependencies[resource.key] = set()
+        try:
+            spec = kind.spec.model_validate(resource.spec)
+            resolved = await resolve(kind, resource.namespace, spec, self.get)
+        except ValueError:
+            return
+        if isinstance(resolved, Resolved):
+            self.identities[resource.key] = resolved.identities or ()
+        references = find_references(spec, resource.namespace)
+        self.dependencies[resource.key] = {Key(each.kind, each.namespace, each.name) for each in references}
+
+    async def _plan_resource(self, resource: Object) -> tuple[PlanEntry, ...]:
+        notes: list[str] = []
+        try:
+            return tuple([each async for each in self._iter_entries(resource, notes)])
+        except (ResourceDenied, ConfigurationError, InvalidName, SnowflakeError) as error:
+            return (PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error), notes=tuple(notes)),)
+
+    async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
+        """Yield the entries of a resource, appending warnings to `notes`."""
+        key, kind = resource.key, KINDS[resource.kind]
+        await self._check_admission(resource, notes)
+        spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
+        resolved = await resolve(kind, key.namespace, spec, self.get)
+        if not isinstance(resolved, Resolved) or resolved.identities is None:
+            raise ResourceDenied("; ".join(self._unapplied_provider_hint(resolved) or notes))
+        self._check_manifest_conflicts(key, resolved.identities)
+        force_new_hash = resource.annotations.get(FORCE_NEW_ANNOTATION)
+        spec_hash = hashes.spec_hash(kind, spec)
+        spec = await self._resolve_secrets(resource, await self._resolve_references(resource, spec, notes))
+        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
+        login = await self.logins.resolve(resolved.provider, spec.use_role)
+        details = diff.required_detail_queries(kind, spec, tracked or ())
+
+        def observer_for(name: Name | Binding) -> Observer:
+            target = kind.target_for(name)
+            return Observer(
+                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), details, spec
+            )
+
+        identities = resolved.identities
+        try:
+            identities = (
+                await expand_identities(
+                    identities, spec, resource_holder(resource), ClaimStore(self.kube), observer_for
+                )
+            ).identities
+        except SnowflakeError as error:
+            # A database or schema that does not exist yet has no objects to grant on.
+            if error.error_class is not ErrorClass.MISSING:
+                raise
+            notes.append(str(error))
+        for identity in identities:
+            target = kind.target_for(identity.name)
+            if bulk_grants.parse_bulk_grant(identity.name):
+                reason = "it stands for a grant on each object; those that are yet to be made get theirs then"
+                yield PlanEntry(key, str(target), PlanAction.NONE, reason=reason, notes=tuple(notes))
+                continue
+            claim = (
+                None
+                if spec.management_policies.observe_only
+                else await self._dry_run_claim(identity, resolved, resource)
+            )
+            reconcile_input = ReconcileInput(
+                kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=spec_hash
+            )
+            reconcile_input = await self._apply_annotations(reconcile_input, resource, resolved)
+            entry = await prospect.plan_reconcile(
+                key,
+                observer_for(identity.name),
+                with_spec_changes(reconcile_input, tracked, hashes.field_hashes(kind, spec)),
+                login,
+                parent_planned=any(self._contained_in(each)(identity) for each in self.identities),
+                force=state.is_force_destroy(resource.annotations),
+            )
+            entry = await self._apply_drop_limit(kind, entry, resolved.provider)
+            yield replace(entry, notes=(*notes, *entry.notes))
+        if not spec.management_policies.observe_only:
+            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            stale = find_stale_claims(held, identities).bound
+            async for entry in self._plan_removals(resource, spec, resolved, login, stale):
+                yield entry
+
+    async def _plan_removals(
+        self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, login: PlanLogin, claims: Iterable[Claim]
+    ) -> AsyncIterator[PlanEntry]:
+        """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""
+        kind, force = resolved.kind, state.is_force_destroy(resource.annotations)
+        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
+        detail_queries = frozenset(kind.details if kind.spared else ())
+        for claim in claims:
+            target = kind.target_for(claim.spec.identity.identity.name)
+            observer = Observer(
+                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), detail_queries
+            )
+            reconcile_input = await self._apply_annotations(
+                ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
+            )
+            if entry := await prospect.plan_deletion(resource.key, observer, reconcile_input, login, force=force):
+                yield await self._apply_drop_limit(kind, entry, resolved.provider)
+
+    async def _apply_drop_limit(self, kind: Kind, entry: PlanEntry, provider: Provider) -> PlanEntry:
+        """Count a drop, and add a note if the ProviderConfig's drop limit would delay it."""
+        if entry.action not in (PlanAction.DROP, PlanAction.RECREATE) or not kind.holds_data:
+            return entry
+        if (config := await self._get_provider_config(provider)) is None:
+            return entry
+        earlier_drops = self.drops[config.key]
+        self.drops[config.key] += 1
+        blocker = decide_deletion.check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
+        return replace(entry, notes=(*entry.notes, f"it waits: {blocker.message}")) if blocker else entry
+
+    async def _check_admission(self, resource: Object, notes: list[str]) -> None:
+        """Run the admission checks, appending warnings to `notes`. Raise ResourceDenied if a check fails."""
+        kind = KINDS[resource.kind]
+        request = explanation.ExplainRequest(
+            kind, resource.namespace, resource.name, resource.spec, resource.annotations
+        )
+        stored = await live_getter(self.kube)(kind.resource.path, resource.namespace, resource.name)
+        findings = (await explain_with_stored(ClaimStore(self.kube, get=self.get), request, stored)).findings
+        notes += [each.why for each in findings if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN)]
+        if denials := [each.why for each in findings if each.verdict is CheckResult.REFUSED]:
+            raise ResourceDenied("; ".join(denials))
+
+    def _unapplied_provider_hint(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
+        """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""
+        provider = resolved.provider
+        config = self.configs.get(Key(PROVIDER_CONFIG.kind, provider.namespace, provider.name)) if provider else None
+        if config is None or config.uid or not isinstance(resolved, Resolved):
+            return ()
+        problem = f"ProviderConfig {config.namespace}/{config.name} is only among the manifests"
+        return (f"{problem}: apply it, and plan again when it is Ready; --offline prints the SQL until then",)
+
+    def _check_manifest_conflicts(self, key: Key, identities: Sequence[Identity]) -> None:
+        """Raise ResourceDenied if a dependency is denied or another manifest declares the same object."""
+        for dependency in sorted(self.dependencies[key]):
+            if any(each.action is PlanAction.REFUSE for each in self.entries.get(dependency, ())):
+                raise ResourceDenied(f"it waits for {dependency}, which is refused")
+        for other, other_identities in self.identities.items():
+            if other < key and (duplicates := set(other_identities) & set(identities)):
+                raise ResourceDenied(f"{min(duplicates).fqn} is declared by {other} as well: leave one of the two out")
+
+    async def _resolve_references(self, resource: Object, spec: SnowflakeSpec, notes: list[str]) -> SnowflakeSpec:
+        names = {}
+        for reference in find_references(spec, resource.namespace):
+            kind = KINDS[reference.kind]
+            key = Key(reference.kind, reference.namespace, reference.name)
+            referenced = await self.get(kind.resource.path, reference.namespace, reference.name)
+            if referenced is None:
+                raise ResourceDenied(f"{reference} doesn't exist: give its file, too, or apply it first")
+            names[reference.field] = await self._name_parts(kind, referenced)
+            if key not in self.manifests and not _is_ready(referenced):
+                notes.append(f"{reference} isn't ready, which the controllers wait for")
+        return with_resolved_names(spec, names)
+
+    async def _name_parts(self, kind: Kind, resource: Object) -> tuple[str, ...]:
+        return (await self._resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec))).parts
+
+    async def _resolve(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
+        resolved = await resolve(kind, namespace, spec, self.get)
+        if not isinstance(resolved, Resolved):
+            raise ResourceDenied(str(resolved))
+        return resolved
+
+    async def _resolve_secrets(self, resource: Object, spec: SnowflakeSpec) -> SnowflakeSpec:
+        values = {}
+        for each in find_secret_references(spec) if not spec.management_policies.observe_only else ():
+            text = SecretValues(resource.namespace, await self.logins.read_secret(resource.namespace, each.name)).text(
+                each
+            )
+            secret = await self.get(SECRETS, resource.namespace, each.name)
+            values[each] = build_secret_input(each, text, secret.uid if secret else "")
+        return with_secret_values(spec, values) if values else spec
+
+    async def _dry_run_claim(self, identity: Identity, resolved: Resolved, resource: Object) -> ClaimSpec:
+        """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
+        account = resolved.provider.account
+        requested = new_claim(identity, account.name if account else "", resource_holder(resource))
+        outcome = await acquire(ClaimStore(self.kube, get=self.get), requested, dry_run=True)
+        if isinstance(outcome, TransferPending):
+            # A transfer keeps the previous holder's proof of ownership.
+            return outcome.claim.spec.model_copy(update={"holder": requested.spec.holder})
+        is_holder = outcome.claim.spec.holder.is_same(requested.spec.holder)
+        return outcome.claim.spec if is_holder else requested.spec
+
+    async def _apply_annotations(
+        self, reconcile_input: ReconcileInput, resource: Object, resolved: Resolved
+    ) -> ReconcileInput:
+        config = await self._get_provider_config(resolved.provider)
+        return state.apply_annotations(reconcile_input, resource_holder(resource), resource.annotations, config)
+
+    async def _get_provider_config(self, provider: Provider) -> Object | None:
+        return await self.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)
+
+
+def _is_ready(resource: Object) -> bool:
+    return any(each.type == "Ready" and each.status == "True" for each in get_conditions(resource))
+
+
+def _query_tag(resource: Object) -> QueryTag:
+    return QueryTag(kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)

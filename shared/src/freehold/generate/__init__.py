@@ -1,1 +1,0 @@
-"""Everything that derives from the kind declarations: CRDs, permissions, documentation."""

@@ -1,1 +1,0 @@
-"""Kinds: what each custom resource is, said once."""

@@ -1,1 +1,0 @@
-"""Kinds that the schema controller runs."""

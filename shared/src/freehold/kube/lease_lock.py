@@ -1,0 +1,172 @@
+"""Locks shared by all processes of an installation, implemented with one Lease per lock.
+
+A Lease that is not renewed is taken over once it has expired on the API server's clock. This does not prove that the
+previous holder has stopped, so use these locks only where two concurrent holders do little harm.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+from freehold.base.backoff import jittered
+from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks
+from freehold.base.text import micro_time
+from freehold.kube.client import KubeClient
+from freehold.kube.errors import AlreadyExists, ApiError, Conflict, NotFound
+from freehold.kube.objects import LEASES, Object
+
+LOCK_LABEL = "freehold.dev/turn"
+"""Label of all lock Leases."""
+LOCK_DATA_ANNOTATION = "freehold.dev/note"
+"""Lease annotation that stores the value left for the next holder."""
+
+UNUSED_LEASE_TTL = timedelta(days=1)
+"""Time after which an unused Lease is deleted."""
+
+_POLL_INTERVAL = timedelta(seconds=0.5)
+"""Interval between reads of a Lease that another process holds."""
+
+_log = logging.getLogger(__name__)
+
+
+class LeaseLock:
+    """Implementation of `Locks` that uses Leases."""
+
+    def __init__(self, kube: KubeClient, namespace: str, instance: str, duration: timedelta) -> None:
+        """Create locks whose Leases are in `namespace`.
+
+        Args:
+            instance: Display name of this process, such as the pod name.
+            duration: Time until others take over from a crashed holder, in whole seconds.
+        """
+        self._kube = kube
+        self._namespace = namespace
+        self._identity = f"{instance}_{uuid4().hex[:8]}"
+        self._duration = duration
+        self._local = LocalLocks()
+
+    @property
+    def now(self) -> datetime:
+        """The API server's time."""
+        return self._kube.server_time
+
+    @asynccontextmanager
+    async def lock(self, name: str, check: AnnotationCheck) -> AsyncIterator[HeldLock]:
+        """See `Locks.lock`.
+
+        Raises:
+            ApiError: A request failed and the lock was not acquired.
+        """
+        async with self._local.lock(name, lambda _: None):
+            held = HeldLock(_get_annotation(await self._acquire(name, check)))
+            renewing = asyncio.create_task(self._renew(name))
+            try:
+                yield held
+            finally:
+                renewing.cancel()
+                await self._release(name, held.annotation)
+
+    async def read_annotation(self, name: str) -> str:
+        """See `Locks.read_annotation`."""
+        return _get_annotation(await self._read(name))
+
+    async def run_garbage_collector(self) -> None:
+        """Delete unused Leases once a day until canceled."""
+        while True:
+            try:
+                await self.delete_unused()
+            except ApiError as error:
+                _log.info("old Leases can't be looked for now: %s", error)
+            await asyncio.sleep(UNUSED_LEASE_TTL.total_seconds())
+
+    async def delete_unused(self) -> None:
+        """Delete the Leases that have been unused for so long that their annotations are obsolete."""
+        for lease in await self._kube.list_all(LEASES, self._namespace, label_selector=LOCK_LABEL):
+            if self.now - _renew_time(lease) > UNUSED_LEASE_TTL:
+                with suppress(NotFound, Conflict):
+                    version = lease.resource_version
+                    await self._kube.delete(LEASES, lease.name, self._namespace, resource_version=version)
+
+    async def _acquire(self, name: str, check: AnnotationCheck) -> Object | None:
+        """Wait for the Lease and acquire it. Return its previous state, or None if it did not exist."""
+        while True:
+            lease = await self._read(name)
+            check(_get_annotation(lease))
+            if lease is None or not self._is_held(lease):
+                # The first writer gets the lock.
+                with suppress(AlreadyExists, Conflict):
+                    await self._write_holder(name, lease)
+                    return lease
+            await asyncio.sleep(jittered(_POLL_INTERVAL))
+
+    async def _renew(self, name: str) -> None:
+        """Renew the Lease until canceled or until another process has taken it over."""
+        while True:
+            await asyncio.sleep(self._duration.total_seconds() / 3)
+            with suppress(ApiError):
+                lease = await self._read(name)
+                if lease is None or not self._is_ours(lease):
+                    return
+                await self._write_holder(name, lease)
+
+    async def _release(self, name: str, annotation: str) -> None:
+        try:
+            # After this time the Lease has expired anyway.
+            async with asyncio.timeout(self._duration.total_seconds()):
+                while (lease := await self._read(name)) is not None and self._is_ours(lease):
+                    # A canceled renewal may still reach the server between the read and the write.
+                    with suppress(Conflict):
+                        await self._write(lease, {**lease.spec, "holderIdentity": ""}, annotation)
+                        return
+        except (ApiError, TimeoutError) as error:
+            reason = str(error) or "no answer in time"
+            _log.warning("Lease %s can't be given back, and ends by itself: %s", _lease_name(name), reason)
+
+    async def _read(self, name: str) -> Object | None:
+        try:
+            return await self._kube.get(LEASES, _lease_name(name), self._namespace)
+        except NotFound:
+            return None
+
+    async def _write_holder(self, name: str, lease: Object | None) -> None:
+        spec = {
+            "holderIdentity": self._identity,
+            "leaseDurationSeconds": round(self._duration.total_seconds()),
+            "renewTime": micro_time(self.now),
+        }
+        if lease is not None:
+            await self._write(lease, spec, _get_annotation(lease))
+            return
+        metadata = {"name": _lease_name(name), "labels": {LOCK_LABEL: ""}}
+        body = {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata, "spec": spec}
+        await self._kube.create(LEASES, body, self._namespace)
+
+    async def _write(self, lease: Object, spec: dict[str, Any], annotation: str) -> None:
+        metadata = {**lease.metadata, "annotations": {**lease.annotations, LOCK_DATA_ANNOTATION: annotation}}
+        await self._kube.replace(LEASES, {**lease.raw, "metadata": metadata, "spec": spec})
+
+    def _is_ours(self, lease: Object) -> bool:
+        return bool(lease.spec.get("holderIdentity") == self._identity)
+
+    def _is_held(self, lease: Object) -> bool:
+        duration = timedelta(seconds=int(lease.spec.get("leaseDurationSeconds") or 0))
+        return bool(lease.spec.get("holderIdentity")) and self.now - _renew_time(lease) <= duration
+
+
+def _lease_name(name: str) -> str:
+    return f"freehold-{name}"
+
+
+def _get_annotation(lease: Object | None) -> str:
+    return lease.annotations.get(LOCK_DATA_ANNOTATION, "") if lease is not None else ""
+
+
+def _renew_time(lease: Object) -> datetime:
+    """Return the time of the last renewal. Freehold always sets it, so a Lease without one counts as long expired."""
+    return datetime.fromisoformat(str(lease.spec.get("renewTime") or "1970-01-01T00:00:00Z"))

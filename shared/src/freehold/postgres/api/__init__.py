@@ -1,0 +1,1 @@
+"""The PostgreSQL kinds, their validation and the merge with a cluster class. Pure."""

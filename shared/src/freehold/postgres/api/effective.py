@@ -1,0 +1,281 @@
+"""Merge a cluster's settings with those of its class, and validate the result."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import TypeVar
+
+from freehold.api.model import Model
+from freehold.base import quantity
+from freehold.postgres.api import recovery, validation, versions
+from freehold.postgres.api.cluster import ClusterMonitoring, PostgresClusterSpec
+from freehold.postgres.api.cluster_class import (
+    BarmanObjectStore,
+    ClassMonitoring,
+    CnpgConfig,
+    MetricsConfig,
+    PostgresClusterClassSpec,
+    VolumeSnapshotConfig,
+)
+from freehold.postgres.api.common import AccessMode
+from freehold.postgres.api.settings import BackupSchedule, ClusterSettings, PoolerSettings, SynchronousReplication
+
+M = TypeVar("M", bound=Model)
+
+
+@dataclass(frozen=True, slots=True)
+class EffectiveSpec:
+    """A cluster spec merged with its class.
+
+    Attributes:
+        spec: The cluster's own spec.
+        settings: The merged settings. A value is None or empty if neither sets it.
+        class_version: PostgreSQL version of the class.
+        postgresql_metrics: True if Prometheus scrapes the instances.
+        pooler_metrics: True if Prometheus scrapes the poolers.
+    """
+
+    spec: PostgresClusterSpec
+    settings: ClusterSettings
+    cnpg: CnpgConfig
+    class_version: str
+    postgresql_metrics: bool
+    pooler_metrics: bool
+
+    @property
+    def instances(self) -> int:
+        """Number of servers."""
+        return self.settings.instances or 1
+
+    @property
+    def version(self) -> str:
+        """Version of PostgreSQL."""
+        return self.settings.postgres_version or self.class_version
+
+    @property
+    def image(self) -> str:
+        """Container image of the instances."""
+        return self.settings.postgres_image or f"{versions.DEFAULT_IMAGE}:{self.version}"
+
+    @property
+    def synchronous(self) -> SynchronousReplication | None:
+        """Synchronous replication settings, or None if commits wait for no standby."""
+        replication = self.settings.synchronous_replication
+        return replication if replication and replication.number else None
+
+    @property
+    def poolers(self) -> tuple[AccessMode, ...]:
+        """The enabled poolers. The read-only pooler requires standbys."""
+        pooler = self.settings.connection_pooler or PoolerSettings()
+        if not pooler.enabled:
+            return ()
+        standbys = pooler.read_only is not False and self.instances > 1
+        enabled: dict[AccessMode, bool] = {"rw": pooler.read_write is not False, "ro": standbys}
+        return tuple(access for access, is_enabled in enabled.items() if is_enabled)
+
+    @property
+    def backup_enabled(self) -> bool:
+        """True if backups are enabled."""
+        return bool(self.settings.backup and self.settings.backup.enabled)
+
+    @property
+    def snapshots(self) -> VolumeSnapshotConfig | None:
+        """Snapshot settings, or None if no snapshot backups are taken."""
+        return self.cnpg.backup.volume_snapshot if self.backup_enabled and self.cnpg.backup else None
+
+    @property
+    def archive(self) -> BarmanObjectStore | None:
+        """Object storage that receives backups, or None."""
+        return self.cnpg.backup.barman_object_store if self.backup_enabled and self.cnpg.backup else None
+
+    @property
+    def object_store(self) -> BarmanObjectStore | None:
+        """Object storage used for backups or for bootstrapping, or None."""
+        source = self.spec.bootstrap_from
+        reads_archive = source is not None and source.archive is not None
+        return (
+            self.cnpg.backup.barman_object_store
+            if (self.backup_enabled or reads_archive) and self.cnpg.backup
+            else None
+        )
+
+
+def merge_with_class(class_: PostgresClusterClassSpec, cluster: PostgresClusterSpec) -> EffectiveSpec:
+    """Merge a cluster spec over its class.
+
+    A list or map in the cluster replaces that of the class, even if it is empty. Pooler, backup and monitoring settings
+    are merged field by field.
+    """
+    config = class_.config
+    merged = {
+        name: getattr(config, name) if (override := getattr(cluster, name)) is None else override
+        for name in ClusterSettings.model_fields
+    }
+    merged["connection_pooler"] = _overlay(config.connection_pooler or PoolerSettings(), cluster.connection_pooler)
+    merged["backup"] = _overlay(config.backup or BackupSchedule(), cluster.backup)
+    class_monitoring, cluster_monitoring = (
+        config.monitoring or ClassMonitoring(),
+        cluster.monitoring or ClusterMonitoring(),
+    )
+    return EffectiveSpec(
+        cluster,
+        ClusterSettings.model_construct(None, **merged),
+        class_.cnpg or CnpgConfig(),
+        config.postgres_version,
+        _metrics_enabled(cluster_monitoring.postgresql_metrics, class_monitoring.postgresql_metrics),
+        _metrics_enabled(cluster_monitoring.connection_pooler_metrics, class_monitoring.connection_pooler_metrics),
+    )
+
+
+def _overlay(base: M, override: M | None) -> M:
+    """Return `base` with the fields that are set in `override`."""
+    return base.model_copy(update={name: value for name, value in override or () if value is not None})
+
+
+def _metrics_enabled(override: bool | None, base: MetricsConfig | None) -> bool:
+    return override if override is not None else bool(base and base.enabled)
+
+
+def effective_errors(effective: EffectiveSpec, name: str) -> tuple[str, ...]:
+    """Return the validation errors of a merged spec. Each is fixed in either the cluster or its class."""
+    pooler = effective.cnpg.connection_pooler
+    return (
+        *validation.settings_errors(effective.settings, "spec"),
+        *validation.cross_field_errors(effective.settings, effective.image, effective.version),
+        *_name_errors(name),
+        *_instance_errors(effective),
+        *_pooler_errors(effective),
+        *validation.pgbouncer_errors(
+            (pooler.config or {}) if pooler else {}, "cnpg.connectionPooler.config of the class"
+        ),
+        *_backup_errors(effective),
+        *_source_errors(effective, name),
+    )
+
+
+def _name_errors(name: str) -> Iterator[str]:
+    if (other := name.removesuffix("-pooler")) != name:
+        yield f"metadata.name: {name} would take the Services of the poolers of a cluster {other}: choose another name"
+
+
+def _instance_errors(effective: EffectiveSpec) -> Iterator[str]:
+    if effective.cnpg.primary_update_method == "switchover" and effective.instances == 1:
+        yield (
+            "spec.instances: 1 leaves no standby to switch over to, as the class has it done at updates "
+            "(cnpg.primaryUpdateMethod): set it to 2 or more"
+        )
+    version, minimum = versions.parse_version(effective.version), versions.parse_version(effective.class_version)
+    common = min(len(version), len(minimum))
+    if version[:common] < minimum[:common]:
+        yield (
+            f"spec.postgresVersion: {effective.version} is older than the class's {effective.class_version}: leave it "
+            "out, or use a class that has the older version"
+        )
+
+
+def _pooler_errors(effective: EffectiveSpec) -> Iterator[str]:
+    pooler = effective.settings.connection_pooler or PoolerSettings()
+    metrics = effective.spec.monitoring
+    if not pooler.enabled:
+        if metrics and metrics.connection_pooler_metrics:
+            yield (
+                "spec.monitoring.connectionPoolerMetrics: there is no pooler to scrape: set "
+                "spec.connectionPooler.enabled, or take it out"
+            )
+        return
+    if effective.cnpg.connection_pooler is None:
+        yield (
+            "spec.connectionPooler.enabled: the class doesn't say how poolers are set up (cnpg.connectionPooler): set "
+            "it to false, or use another class"
+        )
+    if pooler.read_only and effective.instances == 1:
+        yield (
+            "spec.connectionPooler.readOnly: there are no standbys with 1 instance: leave it out, or set "
+            "spec.instances to 2 or more"
+        )
+    elif not effective.poolers:
+        yield (
+            "spec.connectionPooler: it leaves no pooler over: set readWrite, or readOnly with 2 instances or more, "
+            "or set enabled to false"
+        )
+
+
+def _backup_errors(effective: EffectiveSpec) -> Iterator[str]:
+    if not effective.backup_enabled:
+        return
+    if not (effective.settings.backup and effective.settings.backup.schedule):
+        yield "spec.backup.schedule: it is needed while backups are enabled: write when, as in 0 2 * * *"
+    if not (effective.snapshots or effective.archive):
+        yield (
+            "spec.backup.enabled: the class doesn't say where backups go (cnpg.backup): set it to false, or use "
+            "another class"
+        )
+
+
+def _source_errors(effective: EffectiveSpec, name: str) -> Iterator[str]:
+    source = effective.spec.bootstrap_from
+    if source is None:
+        return
+    yield from recovery.bootstrap_source_errors(source)
+    if source.archive and effective.object_store is None:
+        yield (
+            "spec.bootstrapFrom: the class has no object storage to read from (cnpg.backup.barmanObjectStore): use a "
+            "class that has the one where the backups are"
+        )
+    if source.archive == name and effective.archive:
+        yield (
+            f"spec.bootstrapFrom: {name} would archive on top of the archive that it reads: give the new cluster "
+            "another name, or set spec.backup.enabled to false"
+        )
+    if source.cluster and source.cluster.name == name:
+        yield "spec.bootstrapFrom.cluster.name: a cluster can't be copied from itself: name another one"
+    snapshot = source.volume_snapshot
+    if snapshot and snapshot.wal_storage and effective.settings.wal_storage is None:
+        yield (
+            "spec.bootstrapFrom.volumeSnapshot.walStorage: there is no volume for it: set spec.walStorage to the "
+            "size of that volume"
+        )
+
+
+def update_errors(before: EffectiveSpec, after: EffectiveSpec) -> tuple[str, ...]:
+    """Return errors for volumes that an update would shrink or remove, including sizes inherited from the class."""
+    return tuple(
+        error
+        for field, old, new in (
+            ("storage", before.settings.storage, after.settings.storage),
+            ("walStorage", before.settings.wal_storage, after.settings.wal_storage),
+        )
+        if (error := _shrink_error(field, old, new))
+    )
+
+
+def _shrink_error(field: str, old: str | None, new: str | None) -> str | None:
+    if old is None or (new is not None and quantity.parse_quantity(new) >= quantity.parse_quantity(old)):
+        return None
+    return (
+        f"spec.{field}: {new or 'nothing'} is less than the {old} that there is: volumes only grow; set {old} or more"
+    )
+
+
+def effective_warnings(effective: EffectiveSpec) -> tuple[str, ...]:
+    """Return warnings about valid but risky settings."""
+    return tuple(_iter_warnings(effective))
+
+
+def _iter_warnings(effective: EffectiveSpec) -> Iterator[str]:
+    synchronous = effective.synchronous
+    if synchronous and synchronous.data_durability == "required" and synchronous.number == effective.instances - 1:
+        yield (
+            "spec.synchronousReplication: every standby must answer, so that losing one stops all writes: lower "
+            "number, or set dataDurability to preferred"
+        )
+    if effective.snapshots and not effective.archive:
+        yield (
+            "spec.backup.enabled: snapshots alone lose what was written since the last one: use a class with "
+            "cnpg.backup.barmanObjectStore, too"
+        )
+    for index, line in enumerate(effective.settings.pg_hba or ()):
+        fields = line.split()
+        if "trust" in fields and fields[0] != "local":
+            yield f"spec.pgHBA[{index}]: trust lets anybody in from there without a password: use scram-sha-256"

@@ -1,0 +1,142 @@
+"""Validate PostgreSQL parameters and apply them to a CloudNativePG Cluster.
+
+CloudNativePG writes its defaults to the same map. Our parameters use a separate field manager so that each key has one
+writer.
+
+See "PostgreSQL Configuration" in the CloudNativePG documentation and "Server-Side Apply" in the Kubernetes
+documentation.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.api.resource import Domain
+from freehold.kube.objects import Object
+
+PARAMETERS_MANAGER = "freehold-postgres-parameters"
+"""Field manager of the parameters from `spec.postgresqlConfig`."""
+
+_OVERRIDABLE_MANAGERS = frozenset({f"freehold-{Domain.POSTGRES.value}", "manager"})
+"""Field managers whose values we overwrite: our main manager and the CloudNativePG operator.
+
+The operator writes its defaults if its webhook is disabled. Values written by the webhook have no manager.
+"""
+
+FIXED_PARAMETERS = frozenset({
+    *("allow_system_table_mods", "archive_cleanup_command", "archive_command", "archive_mode", "bonjour"),
+    *("bonjour_name", "cluster_name", "config_file", "data_directory", "data_sync_retry", "event_source"),
+    *("external_pid_file", "hba_file", "hot_standby", "ident_file", "jit_provider", "listen_addresses"),
+    *("log_destination", "log_directory", "log_file_mode", "log_filename", "log_rotation_age", "log_rotation_size"),
+    *("log_truncate_on_rotation", "logging_collector", "pg_failover_slots.primary_dsn"),
+    *("pg_failover_slots.standby_slot_names", "port", "primary_conninfo", "primary_slot_name"),
+    *("promote_trigger_file", "recovery_end_command", "recovery_min_apply_delay", "recovery_target"),
+    *("recovery_target_action", "recovery_target_inclusive", "recovery_target_lsn", "recovery_target_name"),
+    *("recovery_target_time", "recovery_target_timeline", "recovery_target_xid", "restart_after_crash"),
+    *("restore_command", "shared_preload_libraries", "ssl", "ssl_ca_file", "ssl_cert_file", "ssl_crl_file"),
+    *("ssl_dh_params_file", "ssl_key_file", "ssl_passphrase_command", "ssl_passphrase_command_supports_reload"),
+    *("ssl_prefer_server_ciphers", "stats_temp_directory", "synchronized_standby_slots", "synchronous_standby_names"),
+    *("syslog_facility", "syslog_ident", "syslog_sequence_numbers", "syslog_split_messages", "temp_tablespaces"),
+    *("unix_socket_directories", "unix_socket_group", "unix_socket_permissions"),
+})  # fmt: skip
+"""Parameters that CloudNativePG sets itself or forbids."""
+
+_PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
+_REMEDIES: Mapping[str, str] = {
+    "synchronous_standby_names": "set synchronousReplication",
+    "shared_preload_libraries": "set a parameter of the extension, which has CloudNativePG load it",
+}
+
+
+def parameter_errors(parameters: Mapping[str, str], field_path: str) -> tuple[str, ...]:
+    """Return errors for the parameters that CloudNativePG would reject."""
+    return tuple(_iter_parameter_errors(parameters, field_path))
+
+
+def _iter_parameter_errors(parameters: Mapping[str, str], field_path: str) -> Iterator[str]:
+    for name in sorted(parameters):
+        if not _PARAMETER_NAME.fullmatch(name):
+            yield f"{field_path}: {name!r} is no name of a parameter: take it out, or write a name such as work_mem"
+        elif name in FIXED_PARAMETERS:
+            remedy = _REMEDIES.get(name, "take it out")
+            yield f"{field_path}: {name} is CloudNativePG's own to set: {remedy}"
+
+
+@dataclass(frozen=True, slots=True)
+class ParameterConflict:
+    """A parameter that another field manager has set to a different value.
+
+    Attributes:
+        desired: Value in the PostgresCluster.
+        actual: Value in the CloudNativePG Cluster.
+    """
+
+    name: str
+    desired: str
+    actual: str
+    manager: str
+
+    def __str__(self) -> str:
+        return (
+            f"{self.name} was set to {self.actual!r} by {self.manager} in the CloudNativePG Cluster, and not to "
+            f"{self.desired!r}: take it out there, or have postgresqlConfig say the same"
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class ParameterPlan:
+    """Planned change to the parameters.
+
+    Attributes:
+        apply: The complete set of parameters to force-apply, or None if no write is needed.
+        conflicts: Parameters that are left to another field manager.
+    """
+
+    apply: Mapping[str, str] | None
+    conflicts: tuple[ParameterConflict, ...]
+
+
+def plan_parameters(desired: Mapping[str, str], live: Object) -> ParameterPlan:
+    """Plan the change to the Cluster's parameters. Values set by other field managers are not overwritten."""
+    actual = (live.spec.get("postgresql") or {}).get("parameters") or {}
+    others: dict[str, str] = {}
+    ours: set[str] = set()
+    for manager, applied, names in _parameter_managers(live):
+        if manager == PARAMETERS_MANAGER and applied:
+            ours = names
+        elif manager not in _OVERRIDABLE_MANAGERS | {PARAMETERS_MANAGER}:
+            others |= dict.fromkeys(names, manager)
+    conflicts = tuple(
+        ParameterConflict(name, value, actual[name], others[name])
+        for name, value in sorted(desired.items())
+        if name in others and actual.get(name, value) != value
+    )
+    applicable = {name: value for name, value in desired.items() if name not in {each.name for each in conflicts}}
+    unchanged = ours == applicable.keys() and all(actual.get(name) == value for name, value in applicable.items())
+    return ParameterPlan(None if unchanged else applicable, conflicts)
+
+
+def build_apply_body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
+    """Build the server-side apply body for `PARAMETERS_MANAGER`.
+
+    The resourceVersion makes the apply fail if the Cluster has changed since its field managers were checked.
+    """
+    return {
+        "apiVersion": live.raw["apiVersion"],
+        "kind": live.kind,
+        "metadata": {"name": live.name, "namespace": live.namespace, "resourceVersion": live.resource_version},
+        "spec": {"postgresql": {"parameters": dict(parameters)}},
+    }
+
+
+def _parameter_managers(live: Object) -> Iterator[tuple[str, bool, set[str]]]:
+    """Yield (field manager, whether it uses server-side apply, names of its parameters)."""
+    for entry in live.metadata.get("managedFields") or ():
+        fields = entry.get("fieldsV1") or {}
+        for step in ("f:spec", "f:postgresql", "f:parameters"):
+            fields = fields.get(step) or {}
+        names = {name.removeprefix("f:") for name in fields if name.startswith("f:")}
+        yield str(entry.get("manager", "")), entry.get("operation") == "Apply", names

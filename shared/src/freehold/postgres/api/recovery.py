@@ -1,0 +1,152 @@
+"""Bootstrap sources of a cluster: volume snapshots, object storage or a running cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from typing import Annotated, Literal
+
+from pydantic import ConfigDict, StringConstraints
+
+from freehold.api.common import ObjectName
+from freehold.api.model import Model
+from freehold.api.resource import Rule, exactly_one, with_cel_rules
+from freehold.postgres.api.common import LocalReference
+
+_MAX_TRANSACTION_ID = 2**32 - 1
+_MAX_RESTORE_POINT_BYTES = 63
+"""PostgreSQL's MAXFNAMELEN minus the terminator."""
+
+_TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
+    "time": (
+        r"[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?([Zz]|[+-][0-9]{2}:[0-9]{2})",
+        "a time as in 2026-09-30T02:15:00Z",
+    ),
+    "lsn": ("[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}", "a position in the log as in 0/3000060"),
+    "xid": ("[0-9]{1,10}", "a transaction's number below 2^32"),
+    "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point's name of up to 63 bytes"),
+}
+"""Pattern and description of the valid values for each target type."""
+
+
+class RecoveryTarget(Model):
+    """Where recovery stops."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule(
+                "(self.type == 'immediate') == (!has(self.value) || self.value == '')",
+                "recoveryTarget needs a value, unless its type is immediate, which takes none",
+                "value",
+            ),
+            *(
+                Rule(
+                    f"self.type != '{type_}' || !has(self.value) || self.value.matches(r'^{pattern}$')",
+                    f"value must be {description}",
+                    "value",
+                )
+                for type_, (pattern, description) in _TARGET_FORMATS.items()
+            ),
+        )
+    )
+
+    type: Literal["time", "lsn", "xid", "name", "immediate"]
+    """What value is: a time (RFC 3339), a position in the log, a transaction's number, a restore point's name, or
+    nothing: as soon as the data is consistent."""
+    value: Annotated[str, StringConstraints(max_length=64)] | None = None
+    """Where to stop."""
+    exclusive: bool | None = None
+    """Whether to stop right before it instead of right after."""
+
+    @property
+    def postgres_value(self) -> str:
+        """The value in PostgreSQL's format. Timestamps use a space separator and a numeric offset.
+
+        Raises:
+            ValueError: The timestamp is invalid.
+        """
+        if self.type != "time" or self.value is None:
+            return self.value or ""
+        time = datetime.fromisoformat(self.value.upper())
+        return time.isoformat(" ", "microseconds" if time.microsecond else "seconds")
+
+
+class ArchivedServer(Model):
+    """A cluster's backups in the object storage of the class."""
+
+    server_name: Annotated[str, StringConstraints(pattern="^[A-Za-z0-9][A-Za-z0-9._-]*$", min_length=1, max_length=253)]
+    """Name of the cluster that archived, which is that of its folder within this namespace's."""
+
+
+class SnapshotSource(Model):
+    """VolumeSnapshots of an instance, in the same namespace."""
+
+    storage: ObjectName
+    """VolumeSnapshot of the data."""
+    wal_storage: ObjectName | None = None
+    """VolumeSnapshot of the write-ahead log, where that had a volume of its own. Needs walStorage."""
+    wal_archive: ArchivedServer | None = None
+    """Archived log that goes on from the snapshot."""
+
+
+class BootstrapFrom(Model):
+    """Source of a cluster's initial data. Restored roles lose their passwords, and roles that a PostgresDatabase
+    declares get new ones.
+    """
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            exactly_one("volumeSnapshot", "objectStorage", "cluster"),
+            Rule(
+                "!has(self.recoveryTarget) || !has(self.cluster)",
+                "recoveryTarget needs volumeSnapshot or objectStorage: a cluster that runs is copied as it is",
+                "recoveryTarget",
+            ),
+            Rule(
+                "!has(self.recoveryTarget) || !has(self.volumeSnapshot) || has(self.volumeSnapshot.walArchive)",
+                "recoveryTarget needs volumeSnapshot.walArchive: a snapshot alone can't be taken further",
+                "recoveryTarget",
+            ),
+            Rule(
+                "!has(self.recoveryTarget) || !has(self.objectStorage) || self.recoveryTarget.type in ['time', 'lsn']",
+                "recoveryTarget must have type time or lsn with objectStorage: others don't tell which backup to take",
+                "recoveryTarget",
+            ),
+        )
+    )
+
+    volume_snapshot: SnapshotSource | None = None
+    """Snapshots of volumes."""
+    object_storage: ArchivedServer | None = None
+    """Backups in the object storage of the class."""
+    cluster: LocalReference | None = None
+    """A PostgresCluster in this namespace that runs, of the same major version: it is copied as it is."""
+    recovery_target: RecoveryTarget | None = None
+    """Where recovery stops. By default it takes all there is."""
+
+    @property
+    def archive(self) -> str | None:
+        """Name of the server whose archive is read, or None."""
+        server = self.object_storage or (self.volume_snapshot.wal_archive if self.volume_snapshot else None)
+        return server.server_name if server else None
+
+
+def bootstrap_source_errors(source: BootstrapFrom) -> tuple[str, ...]:
+    """Return the errors in a bootstrap source that the CRD schema cannot detect."""
+    return tuple(_target_errors(source.recovery_target))
+
+
+def _target_errors(target: RecoveryTarget | None) -> Iterator[str]:
+    if target is None or target.value is None or target.type not in _TARGET_FORMATS:
+        return
+    error = f"spec.bootstrapFrom.recoveryTarget.value: {target.value!r} must be {_TARGET_FORMATS[target.type][1]}"
+    match target.type:
+        case "time":
+            try:
+                target.postgres_value  # noqa: B018
+            except ValueError:
+                yield error
+        case "xid" if int(target.value) > _MAX_TRANSACTION_ID:
+            yield error
+        case "name" if len(target.value.encode()) > _MAX_RESTORE_POINT_BYTES:
+            yield error

@@ -1,0 +1,219 @@
+"""Validation beyond the CRD schema: settings, pg_hba.conf, PgBouncer, extensions and adoptions."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator
+
+from freehold.base import quantity, schedules
+from freehold.postgres.api import parameters, versions
+from freehold.postgres.api.settings import ClusterSettings, ResourceRequirements
+
+HBA_CONNECTION_TYPES = ("local", "host", "hostssl", "hostnossl", "hostgssenc", "hostnogssenc")
+HBA_AUTH_METHODS = (
+    *("trust", "reject", "scram-sha-256", "md5", "password", "gss", "sspi", "ident", "peer", "pam", "ldap", "radius"),
+    "cert",
+)
+
+_HBA_FIELD = re.compile(r'(?:"[^"]*"|[^\s"#,]|,\s*)+')
+_HOST_NAME = re.compile(r"\.?[A-Za-z0-9_]([A-Za-z0-9_-]*)(\.[A-Za-z0-9_-]+)*\.?")
+_POD_SELECTOR = re.compile(r"\$\{podselector:[a-z0-9]([-a-z0-9]*[a-z0-9])?\}")
+"""CloudNativePG's placeholder for the addresses of selected pods."""
+_HBA_OPTION = re.compile(r"[A-Za-z_]+=.*")
+
+
+def hba_line_error(line: str) -> str | None:
+    """Return the syntax error in a pg_hba.conf line, or None.
+
+    See "The pg_hba.conf File" in the PostgreSQL documentation.
+    """
+    if "\n" in line or "\r" in line:
+        return "a rule is one line: write one item for each"
+    fields = _HBA_FIELD.findall(line.split("#", maxsplit=1)[0] if '"' not in line else line)
+    if not fields:
+        return "it holds no rule: take it out"
+    if fields[0] not in HBA_CONNECTION_TYPES:
+        return f"it begins with {fields[0]!r}: begin it with one of {', '.join(HBA_CONNECTION_TYPES)}"
+    address_fields = 0 if fields[0] == "local" else _address_field_count(fields[3:])
+    if address_fields is None:
+        return f"{fields[3]!r} is no address: write a network such as 10.0.0.0/8, a host name, all, samehost or samenet"
+    rest = fields[3 + address_fields :]
+    if len(fields) < 3 or not rest:
+        return "it is too short: write <connection> <database> <user> [<address>] <method>, without address for local"
+    if rest[0] not in HBA_AUTH_METHODS:
+        return f"{rest[0]!r} is no authentication method: use one of {', '.join(HBA_AUTH_METHODS)}"
+    invalid = next((each for each in rest[1:] if not _HBA_OPTION.fullmatch(each)), None)
+    return f"{invalid!r} is no option: options are written name=value" if invalid else None
+
+
+def _address_field_count(fields: list[str]) -> int | None:
+    """Return the number of fields that the address occupies, or None if it is invalid."""
+    if not fields:
+        return 1
+    address = fields[0].strip('"')
+    if address in ("all", "samehost", "samenet") or _POD_SELECTOR.fullmatch(address):
+        return 1
+    if "/" in address:
+        return 1 if _is_network(address) else None
+    if _is_address(address):
+        return 2 if len(fields) > 1 and _is_address(fields[1]) else None
+    return 1 if _HOST_NAME.fullmatch(address) and not re.fullmatch(r"[0-9.]+", address) else None
+
+
+def _is_network(text: str) -> bool:
+    try:
+        ipaddress.ip_network(text, strict=False)
+    except ValueError:
+        return False
+    return True
+
+
+def _is_address(text: str) -> bool:
+    try:
+        ipaddress.ip_address(text)
+    except ValueError:
+        return False
+    return True
+
+
+_LIMITED_RESOURCES = ("cpu", "memory", "ephemeral-storage")
+"""Resources whose request must not exceed their limit."""
+
+_DEFAULT_MIN_WAL_SIZE, _DEFAULT_MAX_WAL_SIZE = 80 * 1024**2, 1024**3
+"""PostgreSQL's defaults, in bytes."""
+
+_TRUE_VALUES = frozenset({"on", "true", "yes", "1", "t", "tr", "tru", "y", "ye"})
+
+
+def settings_errors(settings: ClusterSettings, field_path: str) -> tuple[str, ...]:
+    """Return the errors in the settings of a class or cluster.
+
+    Args:
+        field_path: Path of the settings in the manifest, such as `spec.config`.
+    """
+    return tuple(_iter_settings_errors(settings, field_path))
+
+
+def _iter_settings_errors(settings: ClusterSettings, field_path: str) -> Iterator[str]:
+    yield from parameters.parameter_errors(settings.postgresql_config or {}, f"{field_path}.postgresqlConfig")
+    for index, line in enumerate(settings.pg_hba or ()):
+        if message := hba_line_error(line):
+            yield f"{field_path}.pgHBA[{index}]: {message}"
+    if settings.postgres_version and (message := versions.version_error(settings.postgres_version)):
+        yield f"{field_path}.postgresVersion: {message}"
+    if settings.resources:
+        yield from _resource_errors(settings.resources, f"{field_path}.resources")
+    if settings.backup and settings.backup.schedule:
+        try:
+            schedules.validate_cron(settings.backup.schedule)
+        except schedules.InvalidSchedule as error:
+            yield f"{field_path}.backup.schedule: {error}: write minute, hour, day of month, month and day of week"
+
+
+def _resource_errors(resources: ResourceRequirements, field_path: str) -> Iterator[str]:
+    requests, limits = resources.requests or {}, resources.limits or {}
+    for name in _LIMITED_RESOURCES:
+        if (
+            name in requests
+            and name in limits
+            and quantity.parse_quantity(requests[name]) > quantity.parse_quantity(limits[name])
+        ):
+            yield f"{field_path}: {name} asks for {requests[name]}, but is limited to {limits[name]}: raise the limit"
+
+
+def cross_field_errors(settings: ClusterSettings, image: str, version: str) -> tuple[str, ...]:
+    """Return the errors in combinations of a cluster's merged settings."""
+    return (
+        *_image_errors(image, version),
+        *_size_errors(settings),
+        *_wal_errors(settings),
+        *_replication_errors(settings),
+    )
+
+
+def _image_errors(image: str, version: str) -> Iterator[str]:
+    if versions.image_major_version(image) != versions.major_version(version):
+        yield (
+            f"spec.postgresImage: the tag of {image} doesn't begin with major version {versions.major_version(version)} of "
+            "postgresVersion: set both to the same one"
+        )
+
+
+def _size_errors(settings: ClusterSettings) -> Iterator[str]:
+    """Yield errors for memory and WAL sizes that are invalid or exceed their bounds."""
+    config, field_path = settings.postgresql_config or {}, "spec.postgresqlConfig"
+    sizes: dict[str, int] = {}
+    for name in ("shared_buffers", "min_wal_size", "max_wal_size"):
+        try:
+            if name in config:
+                sizes[name] = quantity.parse_postgres_size(config[name])
+        except ValueError as error:
+            yield f"{field_path}.{name}: {error}"
+    requests = (settings.resources.requests if settings.resources else None) or {}
+    memory = quantity.parse_quantity(requests["memory"]) if "memory" in requests else None
+    if (
+        memory
+        and sizes.get("shared_buffers", 0) > memory
+        and not any(each.startswith("hugepages-") for each in requests)
+    ):
+        yield (
+            f"{field_path}.shared_buffers: {config['shared_buffers']} is more than the memory that is asked for, "
+            f"{requests['memory']}: lower it, or raise spec.resources.requests.memory"
+        )
+    min_wal, max_wal = (
+        sizes.get("min_wal_size", _DEFAULT_MIN_WAL_SIZE),
+        sizes.get("max_wal_size", _DEFAULT_MAX_WAL_SIZE),
+    )
+    if min_wal >= max_wal:
+        yield f"{field_path}: min_wal_size (80MB by default) must be less than max_wal_size (1GB by default)"
+    volume = quantity.parse_quantity(settings.wal_storage) if settings.wal_storage else None
+    for name in ("min_wal_size", "max_wal_size"):
+        if volume and sizes.get(name, 0) >= volume:
+            yield f"{field_path}.{name}: {config[name]} doesn't fit on the volume of spec.walStorage: lower it"
+
+
+def _wal_errors(settings: ClusterSettings) -> Iterator[str]:
+    config, field_path = settings.postgresql_config or {}, "spec.postgresqlConfig"
+    if config.get("wal_level", "logical") not in ("logical", "replica"):
+        yield f"{field_path}.wal_level: {config['wal_level']} isn't enough for archiving and standbys: use replica or logical"
+    hints = config.get("wal_log_hints", "on")
+    if hints.lower() not in _TRUE_VALUES and (settings.instances or 1) > 1:
+        yield f"{field_path}.wal_log_hints: {hints} keeps standbys from following a new primary: set it to on"
+
+
+def _replication_errors(settings: ClusterSettings) -> Iterator[str]:
+    synchronous, instances = settings.synchronous_replication, settings.instances or 1
+    if synchronous and synchronous.number >= instances:
+        yield (
+            f"spec.synchronousReplication.number: {synchronous.number} is as many as there are instances "
+            f"({instances}) or more, and one of them is the primary: lower it, or raise spec.instances"
+        )
+
+
+PGBOUNCER_PARAMETERS = frozenset({
+    *("application_name_add_host", "auth_type", "auth_user", "autodb_idle_timeout", "cancel_wait_timeout"),
+    *("client_idle_timeout", "client_login_timeout", "client_tls13_ciphers", "client_tls_ciphers"),
+    *("client_tls_sslmode", "default_pool_size", "disable_pqexec", "dns_max_ttl", "dns_nxdomain_ttl"),
+    *("idle_transaction_timeout", "ignore_startup_parameters", "listen_backlog", "log_connections"),
+    *("log_disconnections", "log_pooler_errors", "log_stats", "max_client_conn", "max_db_connections"),
+    *("max_packet_size", "max_prepared_statements", "max_user_connections", "min_pool_size", "pkt_buf"),
+    *("query_timeout", "query_wait_timeout", "reserve_pool_size", "reserve_pool_timeout", "sbuf_loopcnt"),
+    *("server_check_delay", "server_check_query", "server_connect_timeout", "server_fast_close"),
+    *("server_idle_timeout", "server_lifetime", "server_login_retry", "server_reset_query"),
+    *("server_reset_query_always", "server_round_robin", "server_tls13_ciphers", "server_tls_ciphers"),
+    *("server_tls_protocols", "server_tls_sslmode", "stats_period", "suspend_timeout", "tcp_defer_accept"),
+    *("tcp_keepalive", "tcp_keepcnt", "tcp_keepidle", "tcp_keepintvl", "tcp_socket_buffer", "tcp_user_timeout"),
+    *("track_extra_parameters", "verbose"),
+})  # fmt: skip
+
+
+def pgbouncer_errors(parameters: Iterable[str], field_path: str) -> tuple[str, ...]:
+    """Return errors for the PgBouncer parameters that CloudNativePG would reject.
+
+    See "PgBouncer configuration options" in the CloudNativePG documentation.
+    """
+    unsupported = sorted(set(parameters) - PGBOUNCER_PARAMETERS)
+    return tuple(
+        f"{field_path}: {each} isn't a parameter that CloudNativePG lets be set: take it out" for each in unsupported
+    )

@@ -1,0 +1,105 @@
+"""PostgreSQL versions, image references and the rules for major version upgrades."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from enum import Enum
+
+MIN_MAJOR_VERSION = 14
+"""Oldest major version that CloudNativePG supports."""
+
+
+def parse_version(version: str) -> tuple[int, ...]:
+    """Return (major,) or (major, minor)."""
+    return tuple(int(each) for each in version.split("."))
+
+
+def major_version(version: str) -> int:
+    """Return the major version."""
+    return parse_version(version)[0]
+
+
+def version_error(version: str) -> str | None:
+    """Return an error if the version is unsupported, otherwise None."""
+    if major_version(version) < MIN_MAJOR_VERSION:
+        return f"{version} is older than what CloudNativePG runs: use {MIN_MAJOR_VERSION} or newer"
+    return None
+
+
+class UpgradeBlocker(Enum):
+    """Reason a major version change is blocked. The values are condition reasons."""
+
+    DOWNGRADE = "MajorDowngradeUnsupported"
+    NOT_ALLOWED = "MajorUpgradeConfigRequired"
+    TOO_FAR = "MajorUpgradeTooFar"
+
+
+@dataclass(frozen=True, slots=True)
+class MajorVersionChange:
+    """A requested change of the major version.
+
+    Attributes:
+        from_: Major version of the data.
+        to: Major version in the spec.
+        blocker: Reason the change is blocked, or None if it proceeds.
+    """
+
+    from_: int
+    to: int
+    blocker: UpgradeBlocker | None
+
+    def __str__(self) -> str:
+        match self.blocker:
+            case None:
+                return f"PostgreSQL {self.from_} is upgraded to {self.to}; all servers stop meanwhile"
+            case UpgradeBlocker.DOWNGRADE:
+                remedy = f"set postgresVersion to {self.from_} or newer; data can't go back"
+            case UpgradeBlocker.NOT_ALLOWED:
+                remedy = "set postgresMajorUpgradeConfig.allow to true, which stops all servers for the upgrade"
+            case UpgradeBlocker.TOO_FAR:
+                remedy = f"set postgresVersion to {self.from_ + 1} first; one major version at a time"
+        return f"PostgreSQL stays at {self.from_}, and isn't made {self.to}: {remedy}"
+
+
+def plan_upgrade(current: int | None, desired: int, *, allowed: bool) -> MajorVersionChange | None:
+    """Return the major version change, or None if the version is unchanged or there is no data yet.
+
+    Args:
+        current: Major version of the data, or None if there is no data.
+        allowed: True if the spec allows major upgrades.
+    """
+    if current is None or current == desired:
+        return None
+    if desired < current:
+        return MajorVersionChange(current, desired, UpgradeBlocker.DOWNGRADE)
+    if not allowed:
+        return MajorVersionChange(current, desired, UpgradeBlocker.NOT_ALLOWED)
+    return MajorVersionChange(current, desired, UpgradeBlocker.TOO_FAR if desired > current + 1 else None)
+
+
+DEFAULT_IMAGE = "ghcr.io/cloudnative-pg/postgresql"
+"""Repository of CloudNativePG's images, which are tagged by PostgreSQL version."""
+
+_TAG = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}"
+_DIGEST = "[A-Za-z][A-Za-z0-9]*([+._-][A-Za-z][A-Za-z0-9]*)*:[0-9A-Fa-f]{32,}"
+IMAGE_PATTERN = rf"^([^\s:@/]+(:[0-9]+)?/)?[^\s:@]+:{_TAG}(@{_DIGEST})?$"
+"""Matches an image reference with a tag and an optional digest."""
+
+_MAJOR = re.compile(r"[0-9]+(?=[-._A-Za-z]|$)")
+
+
+def without_digest(image: str) -> str:
+    """Return the image reference without its digest."""
+    return image.partition("@")[0]
+
+
+def image_tag(image: str) -> str:
+    """Return the image's tag, or "" if it has none."""
+    return without_digest(image).rpartition("/")[2].partition(":")[2]
+
+
+def image_major_version(image: str) -> int | None:
+    """Return the PostgreSQL major version that the image's tag starts with, or None."""
+    match = _MAJOR.match(image_tag(image))
+    return int(match[0]) if match else None

@@ -1,0 +1,1 @@
+"""Desired CloudNativePG objects and their comparison with existing ones. Pure."""

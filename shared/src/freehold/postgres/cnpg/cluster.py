@@ -1,0 +1,337 @@
+"""Manifest and managed fields of the CloudNativePG Cluster of a PostgresCluster.
+
+PostgreSQL parameters and roles are written separately. The bootstrap source is set on creation and is never compared or
+updated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from freehold.api.model import Model
+from freehold.base.quantity import parse_quantity
+from freehold.kube.objects import Object
+from freehold.postgres.api import versions
+from freehold.postgres.api.children import CNPG_CLUSTERS, ChildOwner, build_child, omit_none
+from freehold.postgres.api.common import ClusterNames
+from freehold.postgres.api.effective import EffectiveSpec
+from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget, SnapshotSource
+from freehold.postgres.api.versions import MajorVersionChange
+from freehold.postgres.cnpg.backups import ARCHIVE_PLUGIN, BACKUP_BACKENDS
+from freehold.postgres.cnpg.diff import (
+    AbsentPolicy,
+    GrowOnly,
+    Image,
+    KeyedList,
+    Leaf,
+    Map,
+    NamedItem,
+    PartialMap,
+    SharedList,
+    Struct,
+    Superset,
+    normalize_quantity,
+    prune_empty,
+)
+from freehold.postgres.cnpg.phases import HIBERNATION
+from freehold.postgres.cnpg.secrets import SUPERUSER
+
+SOURCE_NAME = "origin"
+"""Name of the bootstrap source in `externalClusters`."""
+
+_RECOVERY_TARGET_FIELDS = {"time": "targetTime", "lsn": "targetLSN", "xid": "targetXID", "name": "targetName"}
+
+
+def build_bootstrap(effective: EffectiveSpec, names: ClusterNames, superuser_secret: str) -> dict[str, Any]:
+    """Build the `bootstrap` and `externalClusters` fields of the Cluster.
+
+    By default CloudNativePG creates a database named app, with a role and a Secret. To prevent that, the application
+    database is set to the existing `postgres`, with the superuser and its Secret.
+    """
+    application = {"database": "postgres", "owner": SUPERUSER, "secret": {"name": superuser_secret}}
+    source = effective.spec.bootstrap_from
+    if source is None:
+        return {"bootstrap": {"initdb": application}}
+    if source.cluster:
+        origin = _streaming_source(ClusterNames(names.namespace, source.cluster.name))
+        return {
+            "bootstrap": {"pg_basebackup": {"source": SOURCE_NAME, **application}},
+            "externalClusters": [origin],
+        }
+    recovery = {**application, **_build_recovery(source)}
+    archive = {"externalClusters": [_archive_source(names, source.archive)]} if source.archive else {}
+    return {"bootstrap": {"recovery": recovery}, **archive}
+
+
+def _build_recovery(source: BootstrapFrom) -> dict[str, Any]:
+    return omit_none(
+        source=SOURCE_NAME if source.archive else None,
+        volumeSnapshots=source.volume_snapshot and _snapshot_references(source.volume_snapshot),
+        recoveryTarget=source.recovery_target and _build_recovery_target(source.recovery_target),
+    )
+
+
+def _snapshot_references(source: SnapshotSource) -> dict[str, Any]:
+    return omit_none(
+        storage=_snapshot_reference(source.storage),
+        walStorage=source.wal_storage and _snapshot_reference(source.wal_storage),
+    )
+
+
+def _snapshot_reference(name: str) -> dict[str, Any]:
+    return {"name": name, "kind": "VolumeSnapshot", "apiGroup": "snapshot.storage.k8s.io"}
+
+
+def _build_recovery_target(target: RecoveryTarget) -> dict[str, Any]:
+    if target.type == "immediate":
+        return {"targetImmediate": True}
+    return omit_none(**{_RECOVERY_TARGET_FIELDS[target.type]: target.postgres_value}, exclusive=target.exclusive)
+
+
+def _archive_source(names: ClusterNames, server: str) -> dict[str, Any]:
+    parameters = {"barmanObjectName": names.object_store, "serverName": server}
+    return {"name": SOURCE_NAME, "plugin": {"name": ARCHIVE_PLUGIN, "parameters": parameters}}
+
+
+def _streaming_source(origin: ClusterNames) -> dict[str, Any]:
+    """Build the external cluster for cloning a running Cluster, using the client certificate of its standbys."""
+    client = f"{origin.cluster}-replication"
+    return {
+        "name": SOURCE_NAME,
+        "connectionParameters": {
+            "host": origin.host(origin.service("rw")),
+            "user": "streaming_replica",
+            "dbname": "postgres",
+            "sslmode": "verify-full",
+        },
+        "sslKey": {"name": client, "key": "tls.key"},
+        "sslCert": {"name": client, "key": "tls.crt"},
+        "sslRootCert": {"name": f"{origin.cluster}-ca", "key": "ca.crt"},
+    }
+
+
+INSTANCE_METRICS_PORT, POOLER_METRICS_PORT = 9187, 9127
+"""Ports."""
+
+SCRAPE_ANNOTATIONS = frozenset({"prometheus.io/scrape", "prometheus.io/path", "prometheus.io/port"})
+"""Pod annotations that enable Prometheus scraping."""
+
+_DEFAULT_QUERIES = "cnpg-default-monitoring"
+_VOLUME = Struct({"size": GrowOnly(), "storageClass": Leaf()}, absent=AbsentPolicy.KEEP)
+
+CLUSTER_FIELDS = Struct(
+    {
+        "metadata": Struct({"labels": PartialMap(), "annotations": PartialMap(frozenset({HIBERNATION}))}),
+        "spec": Struct(
+            {
+                "imageName": Image(),
+                "imagePullSecrets": Leaf(prune_empty),
+                "instances": Leaf(),
+                "primaryUpdateMethod": Leaf(default="restart"),
+                "storage": _VOLUME,
+                "walStorage": _VOLUME,
+                "resources": Struct(
+                    {
+                        "requests": Map(normalize_quantity),
+                        "limits": Map(normalize_quantity),
+                        "claims": Leaf(prune_empty),
+                    }
+                ),
+                "superuserSecret": Struct({"name": Leaf()}),
+                "enableSuperuserAccess": Leaf(default=False),
+                "postgresql": Struct(
+                    {
+                        "pg_hba": Leaf(),
+                        "synchronous": Struct(
+                            {"method": Leaf(), "number": Leaf(), "dataDurability": Leaf(default="required")},
+                            absent=AbsentPolicy.REMOVE,
+                        ),
+                    }
+                ),
+                "affinity": Struct(
+                    {
+                        "enablePodAntiAffinity": Leaf(default=True),
+                        "topologyKey": Leaf(),
+                        "podAntiAffinityType": Leaf(default="preferred"),
+                        "nodeSelector": Map(),
+                        "nodeAffinity": Leaf(prune_empty),
+                        "tolerations": Leaf(prune_empty),
+                    }
+                ),
+                "topologySpreadConstraints": Leaf(prune_empty),
+                "inheritedMetadata": Struct({"annotations": PartialMap(SCRAPE_ANNOTATIONS)}),
+                "backup": Struct(
+                    {
+                        "target": Leaf(default="prefer-standby"),
+                        "volumeSnapshot": Struct(
+                            {
+                                "className": Leaf(),
+                                "walClassName": Leaf(),
+                                "snapshotOwnerReference": Leaf(default="none"),
+                                "online": Leaf(default=True),
+                                "labels": Map(),
+                                "annotations": Map(),
+                            },
+                            absent=AbsentPolicy.REMOVE,
+                        ),
+                    }
+                ),
+                "plugins": NamedItem(
+                    ARCHIVE_PLUGIN,
+                    Struct({"enabled": Leaf(default=True), "isWALArchiver": Leaf(default=False), "parameters": Map()}),
+                ),
+                "certificates": Struct({"serverAltDNSNames": Superset()}),
+                "monitoring": Struct({"customQueriesConfigMap": SharedList(frozenset({_DEFAULT_QUERIES}))}),
+            }
+        ),
+    }
+)
+"""Managed fields of an existing Cluster."""
+
+ROLE_FIELDS = Struct(
+    {
+        "spec": Struct(
+            {
+                "managed": Struct(
+                    {
+                        "roles": KeyedList(
+                            Struct(
+                                {
+                                    "ensure": Leaf(default="present"),
+                                    "login": Leaf(default=False),
+                                    "passwordSecret": Struct({"name": Leaf()}),
+                                    "disablePassword": Leaf(default=False),
+                                    "connectionLimit": Leaf(default=-1),
+                                    "inherit": Leaf(default=True),
+                                    "inRoles": Leaf(),
+                                    "superuser": Leaf(default=False),
+                                    "createdb": Leaf(default=False),
+                                    "createrole": Leaf(default=False),
+                                    "replication": Leaf(default=False),
+                                    "bypassrls": Leaf(default=False),
+                                    "validUntil": Leaf(),
+                                    "comment": Leaf(),
+                                }
+                            )
+                        )
+                    }
+                )
+            }
+        )
+    }
+)
+"""Compared fields of the role list. The list is replaced as a whole, and only with the result of `merge_roles`."""
+
+
+def build_cluster(
+    effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object | None = None
+) -> dict[str, Any]:
+    """Build the Cluster manifest.
+
+    Args:
+        superuser_secret: Name of the Secret with the superuser password.
+        live: The existing Cluster, if any. Its image is kept while a major version change is blocked.
+    """
+    names = ClusterNames(owner.namespace, owner.name)
+    settings, cnpg = effective.settings, effective.cnpg
+    hibernated = {HIBERNATION: "on"} if effective.spec.hibernated else None
+    spec = omit_none(
+        imageName=_select_image(effective, live),
+        imagePullSecrets=[_dump(each) for each in settings.image_pull_secrets or ()] or None,
+        instances=effective.instances,
+        primaryUpdateMethod=cnpg.primary_update_method,
+        storage=omit_none(size=settings.storage, storageClass=cnpg.storage_class),
+        walStorage=settings.wal_storage and omit_none(size=settings.wal_storage, storageClass=cnpg.wal_storage_class),
+        resources=settings.resources and _dump(settings.resources),
+        superuserSecret={"name": superuser_secret},
+        enableSuperuserAccess=True,
+        postgresql=omit_none(
+            pg_hba=settings.pg_hba or None,
+            synchronous=effective.synchronous and _dump(effective.synchronous),
+        )
+        or None,
+        affinity=cnpg.affinity and _dump(cnpg.affinity),
+        topologySpreadConstraints=[_dump(each) for each in cnpg.topology_spread_constraints or ()] or None,
+        inheritedMetadata=scrape_metadata(INSTANCE_METRICS_PORT) if effective.postgresql_metrics else None,
+        certificates={"serverAltDNSNames": sorted(_pooler_hosts(effective, names))} if effective.poolers else None,
+        monitoring=_build_monitoring(effective),
+        **build_bootstrap(effective, names, superuser_secret),
+    )
+    for backend in BACKUP_BACKENDS:
+        spec |= backend.cluster_fields(effective, names)
+    return build_child(CNPG_CLUSTERS, owner.name, owner, annotations=hibernated, spec=spec)
+
+
+def data_major_version(live: Object) -> int | None:
+    """Return the major version of the Cluster's data, or None if there is no data yet."""
+    current = (live.status.get("pgDataImageInfo") or {}).get("majorVersion")
+    return int(current) if current else None
+
+
+def pending_upgrade(effective: EffectiveSpec, live: Object) -> MajorVersionChange | None:
+    """Return the major version change that the spec requests, or None."""
+    current = data_major_version(live) or versions.image_major_version(str(live.spec.get("imageName", "")))
+    config = effective.spec.postgres_major_upgrade_config
+    return versions.plan_upgrade(
+        current, versions.major_version(effective.version), allowed=bool(config and config.allow)
+    )
+
+
+def volume_shrink_errors(desired: Mapping[str, Any], live: Object) -> tuple[str, ...]:
+    """Return an error for each volume that `build_cluster` would shrink or remove."""
+    return tuple(_iter_shrink_errors(desired["spec"], live.spec))
+
+
+def _iter_shrink_errors(desired: Mapping[str, Any], live: Mapping[str, Any]) -> Iterator[str]:
+    for field in ("storage", "walStorage"):
+        size = (desired.get(field) or {}).get("size")
+        current = (live.get(field) or {}).get("size")
+        if current and (size is None or parse_quantity(str(size)) < parse_quantity(str(current))):
+            action = f"made {size}" if size else "taken away"
+            yield f"spec.{field}: the volume has {current}, and can't be {action}: volumes only grow; set {current}"
+
+
+def archives_wal(live: Object) -> bool:
+    """Return True if the Cluster archives its WAL to object storage."""
+    return any(each.get("name") == ARCHIVE_PLUGIN for each in live.spec.get("plugins") or ())
+
+
+def archiving_error(live: Object) -> str | None:
+    """Return CloudNativePG's message if WAL archiving is failing, otherwise None."""
+    failed = {each["type"]: each for each in live.status.get("conditions") or () if each["status"] == "False"}
+    return str(failed["ContinuousArchiving"].get("message")) if "ContinuousArchiving" in failed else None
+
+
+def certificate_covers_poolers(effective: EffectiveSpec, live: Object) -> bool:
+    """Return True if the server certificate has the pooler names, which verifying clients require."""
+    dns_names = (live.status.get("certificates") or {}).get("serverAltDNSNames") or ()
+    return set(_pooler_hosts(effective, ClusterNames(live.namespace, live.name))).issubset(dns_names)
+
+
+def scrape_metadata(port: int) -> dict[str, Any]:
+    """Return pod metadata that enables Prometheus scraping on a port."""
+    values = {"scrape": "true", "path": "/metrics", "port": str(port)}
+    return {"annotations": {f"prometheus.io/{name}": value for name, value in values.items()}}
+
+
+def _select_image(effective: EffectiveSpec, live: Object | None) -> str | None:
+    change = pending_upgrade(effective, live) if live else None
+    return live.spec.get("imageName") if live and change and change.blocker else effective.image
+
+
+def _pooler_hosts(effective: EffectiveSpec, names: ClusterNames) -> Iterator[str]:
+    """Yield the DNS names of the poolers. Poolers present the server certificate, so it must include them."""
+    for access in effective.poolers:
+        pooler = names.pooler(access)
+        yield from (pooler, f"{pooler}.{names.namespace}", f"{pooler}.{names.namespace}.svc", names.host(pooler))
+
+
+def _build_monitoring(effective: EffectiveSpec) -> dict[str, Any] | None:
+    monitoring = effective.spec.monitoring
+    queries = monitoring.custom_queries_config_map if monitoring else None
+    return {"customQueriesConfigMap": [_dump(each) for each in queries]} if queries else None
+
+
+def _dump(model: Model) -> dict[str, Any]:
+    return model.model_dump(by_alias=True, exclude_none=True)

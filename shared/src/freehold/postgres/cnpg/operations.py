@@ -1,0 +1,102 @@
+"""One-time operations requested by annotations on a PostgresCluster: restart, switchover and backup.
+
+The same annotation on the CloudNativePG Cluster records the last handled value. An operation runs when the two differ.
+To repeat a restart or backup, change the value. To repeat a switchover to the same instance, remove the annotation
+first.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from freehold.base.identity import digest
+from freehold.base.text import micro_time
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, ChildOwner, build_child
+from freehold.postgres.api.common import ClusterNames
+from freehold.postgres.api.effective import EffectiveSpec
+from freehold.postgres.cnpg import backups
+from freehold.postgres.cnpg.phases import HEALTHY_PHASE, RESTARTED_AT
+
+RESTART_ANNOTATION = "freehold.dev/restart"
+"""Any new value triggers a rolling restart, with the primary last."""
+SWITCHOVER_ANNOTATION = "freehold.dev/switchover-to"
+"""The value names the instance to promote."""
+BACKUP_ANNOTATION = "freehold.dev/backup"
+"""Any new value triggers a backup."""
+
+OPERATION_ANNOTATIONS = (RESTART_ANNOTATION, SWITCHOVER_ANNOTATION, BACKUP_ANNOTATION)
+
+_SWITCHOVER_PHASE = "Switchover in progress"
+
+
+def pending_operations(annotations: Mapping[str, str], live: Object) -> dict[str, str | None]:
+    """Return the annotations whose value differs from the last handled one. A removed annotation maps to None.
+
+    Args:
+        annotations: Annotations of the PostgresCluster.
+        live: The CloudNativePG Cluster.
+    """
+    requested = {name: annotations.get(name) for name in OPERATION_ANNOTATIONS}
+    return {name: value for name, value in requested.items() if value != live.annotations.get(name)}
+
+
+def mark_handled(name: str, value: str | None, live: Object) -> dict[str, Any]:
+    """Return the Cluster patch that records an annotation value as handled. For a restart, it also triggers it.
+
+    A value of None removes the record.
+    """
+    annotations = {name: value}
+    if name == RESTART_ANNOTATION and value is not None:
+        annotations[RESTARTED_AT] = value
+    return {"metadata": {"resourceVersion": live.resource_version, "annotations": annotations}}
+
+
+def switchover_blocker(live: Object, instance: str) -> str | None:
+    """Return the reason an instance cannot be promoted now, or None."""
+    healthy = (live.status.get("instancesStatus") or {}).get("healthy") or ()
+    if instance not in healthy:
+        names = ", ".join(sorted(healthy)) or "none now"
+        return f"annotation {SWITCHOVER_ANNOTATION}: {instance} is no healthy server: name one of {names}"
+    if live.status.get("phase") != HEALTHY_PHASE:
+        return f"annotation {SWITCHOVER_ANNOTATION}: it waits until the cluster is healthy"
+    return None
+
+
+def switchover_patch(live: Object, instance: str, now: datetime) -> dict[str, Any] | None:
+    """Return the status patch that promotes an instance, as `kubectl cnpg promote` does.
+
+    Returns None if the instance is already the current or target primary.
+    """
+    if instance in (live.status.get("targetPrimary"), live.status.get("currentPrimary")):
+        return None
+    return {
+        "metadata": {"resourceVersion": live.resource_version},
+        "status": {
+            "targetPrimary": instance,
+            "targetPrimaryTimestamp": micro_time(now),
+            "phase": _SWITCHOVER_PHASE,
+            "phaseReason": f"Switching over to {instance}",
+        },
+    }
+
+
+def build_backups(effective: EffectiveSpec, owner: ChildOwner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
+    """Build one on-demand Backup for each enabled method. The Backups are not owned by the PostgresCluster.
+
+    Args:
+        live: The CloudNativePG Cluster.
+        value: Annotation value, which makes the Backup names unique.
+    """
+    names = ClusterNames(owner.namespace, owner.name)
+    cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
+    manifests = []
+    for backend in backups.enabled_backends(effective, names):
+        name = f"{owner.name}-{digest(f'{live.uid} {backend.name} {value}')[:10]}"
+        backup = build_child(BACKUPS, name, owner, spec=backend.backup_spec(effective, names))
+        # Like scheduled backups, these are deleted or retained with the CloudNativePG Cluster.
+        metadata = {**backup["metadata"], "ownerReferences": [cluster]}
+        manifests.append({**backup, "metadata": metadata})
+    return tuple(manifests)

@@ -1,0 +1,239 @@
+"""Check, take and release ownership of the child objects of clusters and databases.
+
+An object is modified only with proof of ownership: its owner references or, for a retained Cluster, the UID in the
+claim.
+
+Owner references cannot cross namespaces. A child in another namespace has a label with the owner's UID instead, and the
+owner's finalizer cleans it up.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import Enum
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import ChildOwner, build_child, controller_of
+
+
+class Ownership(Enum):
+    """Whose an object is."""
+
+    OWNED = "OURS"
+    """The object has our owner reference or owner label."""
+    RETAINED = "RETURNING"
+    """The object is unowned but was ours. It is reclaimed."""
+    ADOPTABLE = "ADOPTED"
+    """The object is unowned and the spec allows adoption."""
+    FOREIGN = "TAKEN"
+    """The object must not be modified."""
+
+
+@dataclass(frozen=True, slots=True)
+class OwnershipCheck:
+    """Result of an ownership check.
+
+    Attributes:
+        message: Cause and remedy if the object must not be modified, otherwise empty.
+    """
+
+    ownership: Ownership
+    message: str = ""
+
+
+def check_cluster_ownership(
+    live: Object, owner: ChildOwner, owned_uid: str | None, *, adopt: bool, restore_pending: bool = False
+) -> OwnershipCheck:
+    """Check the ownership of an existing CloudNativePG Cluster.
+
+    Args:
+        owned_uid: UID recorded in the claim, or None.
+        adopt: True if the spec allows adopting an unowned Cluster.
+        restore_pending: True if the Cluster must be created from `bootstrapFrom`, which rules out an existing one.
+    """
+    description = f"{live.kind} {live.name}"
+    controller = controller_of(live)
+    if controller is not None:
+        if controller.get("uid") == owner.uid:
+            return OwnershipCheck(Ownership.OWNED)
+        other_owner = f"{controller.get('kind')} {controller.get('name')}"
+        return OwnershipCheck(
+            Ownership.FOREIGN, f"{description} belongs to {other_owner}: delete it there, or choose another name"
+        )
+    if restore_pending:
+        message = (
+            f"{description} is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
+            "another name, or make this resource anew without bootstrapFrom to have that data"
+        )
+        return OwnershipCheck(Ownership.FOREIGN, message)
+    if owned_uid == live.uid:
+        return OwnershipCheck(Ownership.RETAINED)
+    if adopt:
+        return OwnershipCheck(Ownership.ADOPTABLE)
+    message = f"{description} is there already and isn't ours: delete it, choose another name, or set spec.adoptionPolicy to adopt"
+    return OwnershipCheck(Ownership.FOREIGN, message)
+
+
+def is_restore_pending(cluster: Object, live: Object | None) -> bool:
+    """Return True if a PostgresCluster has `bootstrapFrom` and its Cluster has not been created from it yet.
+
+    Args:
+        live: The CloudNativePG Cluster with the same name, if any. It may be the result of the restore.
+    """
+    provisioned_uid = (cluster.status.get("provisionerRef") or {}).get("uid")
+    return "bootstrapFrom" in cluster.spec and (live is None or live.uid != provisioned_uid)
+
+
+def add_owner_patch(live: Object, owner: ChildOwner, **metadata: Any) -> dict[str, Any]:
+    """Return the merge patch that adds our owner references and applies any other `metadata` changes."""
+    return metadata_patch(live, ownerReferences=[*other_owners(live, owner), *owner.references], **metadata)
+
+
+def repair_owner_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:
+    """Return the merge patch that adds missing owner references to an owned object, or None."""
+    # The garbage collector treats an owner in another namespace as deleted.
+    referable = owner.claim is not None and live.namespace == owner.namespace
+    missing = referable and {each["uid"] for each in owner.references} - _owner_uids(live)
+    return add_owner_patch(live, owner) if missing else None
+
+
+def is_owned_by_claim(live: Object, owner: ChildOwner) -> bool:
+    """Return True if the object has lost its controller reference but still references the owner's claim."""
+    return owner.claim is not None and controller_of(live) is None and owner.claim["uid"] in _owner_uids(live)
+
+
+def remove_owner_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:
+    """Return the merge patch that removes our owner references, or None if there are none."""
+    others = other_owners(live, owner)
+    return None if len(others) == len(_owner_references(live)) else metadata_patch(live, ownerReferences=others)
+
+
+def _owner_references(live: Object) -> list[dict[str, Any]]:
+    return live.metadata.get("ownerReferences") or []
+
+
+def _owner_uids(live: Object) -> set[str]:
+    return {str(each.get("uid")) for each in _owner_references(live)}
+
+
+def other_owners(live: Object, owner: ChildOwner) -> list[dict[str, Any]]:
+    """Return the owner references that point to neither the owner nor its claim."""
+    ours = {each["uid"] for each in owner.references}
+    return [each for each in _owner_references(live) if each.get("uid") not in ours]
+
+
+def metadata_patch(live: Object, **metadata: Any) -> dict[str, Any]:
+    """Return a metadata merge patch with UID and resourceVersion preconditions."""
+    # The UID guards against a recreated object, the resourceVersion against a concurrently added owner.
+    return {"metadata": {"uid": live.uid, "resourceVersion": live.resource_version, **metadata}}
+
+
+OWNER_UID_LABEL = "freehold.dev/owner-uid"
+"""Label with the UID of an owner in another namespace."""
+OWNER_ANNOTATION = "freehold.dev/owner"
+"""Informational annotation with the kind, namespace and name of that owner."""
+RETAINED_FROM_ANNOTATION = "freehold.dev/retained-from"
+"""Annotation with the namespace and name of the resource that retained the object."""
+
+
+def build_child_in_namespace(
+    resource_type: ResourceType,
+    namespace: str,
+    name: str,
+    owner: ChildOwner,
+    *,
+    labels: Mapping[str, str] | None = None,
+    annotations: Mapping[str, str] | None = None,
+    **fields: Any,
+) -> dict[str, Any]:
+    """Build the manifest of a child object in any namespace.
+
+    Outside the owner's namespace, the owner label and annotation replace the owner references.
+
+    Args:
+        fields: Top-level fields such as `spec` or `data`.
+    """
+    if namespace == owner.namespace:
+        return build_child(resource_type, name, owner, labels=labels, annotations=annotations, **fields)
+    body = build_child(
+        resource_type,
+        name,
+        owner,
+        labels={**(labels or {}), OWNER_UID_LABEL: owner.uid},
+        annotations={**(annotations or {}), OWNER_ANNOTATION: _format_owner(owner)},
+        **fields,
+    )
+    metadata = {key: value for key, value in body["metadata"].items() if key != "ownerReferences"}
+    return {**body, "metadata": {**metadata, "namespace": namespace}}
+
+
+def is_owned_by(live: Object, owner: ChildOwner) -> bool:
+    """Return True if the object's owner references or owner label identify the owner."""
+    controller = controller_of(live)
+    if controller is not None:
+        return bool(controller.get("uid") == owner.uid)
+    return is_owned_by_claim(live, owner) or (
+        live.namespace != owner.namespace and live.labels.get(OWNER_UID_LABEL) == owner.uid
+    )
+
+
+def was_retained_by(live: Object, owner: ChildOwner) -> bool:
+    """Return True if the object is unowned and was retained by a resource with the owner's namespace and name."""
+    orphaned = controller_of(live) is None and OWNER_UID_LABEL not in live.labels
+    return orphaned and live.annotations.get(RETAINED_FROM_ANNOTATION) == f"{owner.namespace}/{owner.name}"
+
+
+def check_child_ownership(live: Object, owner: ChildOwner, *, adopt: bool = False) -> OwnershipCheck:
+    """Check the ownership of an existing child object. With `adopt`, an unowned object may be adopted."""
+    if is_owned_by(live, owner):
+        return OwnershipCheck(Ownership.OWNED)
+    description = f"{live.kind} {live.name}"
+    if other_owner := _describe_current_owner(live):
+        return OwnershipCheck(
+            Ownership.FOREIGN, f"{description} belongs to {other_owner}: delete it there, or choose another name"
+        )
+    if was_retained_by(live, owner):
+        return OwnershipCheck(Ownership.RETAINED)
+    if adopt:
+        return OwnershipCheck(Ownership.ADOPTABLE)
+    return OwnershipCheck(
+        Ownership.FOREIGN, f"{description} is there already and isn't ours: delete it, or choose another name"
+    )
+
+
+def _describe_current_owner(live: Object) -> str:
+    """Describe the owner that the object's metadata names, or return "" if it is unowned."""
+    controller = controller_of(live)
+    if controller is not None:
+        return f"{controller.get('kind')} {controller.get('name')}"
+    return live.annotations.get(OWNER_ANNOTATION, "another resource") if OWNER_UID_LABEL in live.labels else ""
+
+
+def retain_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:
+    """Return the merge patch that orphans a child and marks it as retained, or None if it is not the owner's."""
+    if not is_owned_by(live, owner):
+        return None
+    return metadata_patch(
+        live,
+        ownerReferences=other_owners(live, owner),
+        labels={OWNER_UID_LABEL: None},
+        annotations={OWNER_ANNOTATION: None, RETAINED_FROM_ANNOTATION: f"{owner.namespace}/{owner.name}"},
+    )
+
+
+def adopt_child_patch(live: Object, owner: ChildOwner) -> dict[str, Any]:
+    """Return the merge patch that assigns an unowned object to the owner."""
+    if live.namespace == owner.namespace:
+        return add_owner_patch(live, owner, annotations={RETAINED_FROM_ANNOTATION: None})
+    return metadata_patch(
+        live,
+        labels={OWNER_UID_LABEL: owner.uid},
+        annotations={RETAINED_FROM_ANNOTATION: None, OWNER_ANNOTATION: _format_owner(owner)},
+    )
+
+
+def _format_owner(owner: ChildOwner) -> str:
+    return f"{owner.resource_type.kind} {owner.namespace}/{owner.name}"

@@ -1,0 +1,293 @@
+"""Merge the role requests of all PostgresDatabases into a Cluster's role list, and report their status.
+
+CloudNativePG has a single list that must be written as a whole. An invalid or conflicting request is left out and does
+not affect other resources. An owner keeps its roles until it releases them or is proven to be deleted. An existing role
+is assigned only to a resource that has proof of ownership.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from freehold.kube.objects import Object
+from freehold.postgres.api import common
+from freehold.postgres.api.cluster import ManagedRolesStatus, RoleConflict, RoleOwner
+from freehold.postgres.cnpg.cluster import ROLE_FIELDS
+from freehold.postgres.cnpg.diff import build_merge_patch
+
+PRESENT, ABSENT = "present", "absent"
+
+
+@dataclass(frozen=True, slots=True)
+class RoleIntent:
+    """A PostgresDatabase's request for one role.
+
+    Attributes:
+        secret: Name of the password Secret in the cluster's namespace.
+        exists: True if the role should exist, False if it should be dropped.
+        owned: True if the claim proves that the resource owns the existing role.
+    """
+
+    role: str
+    secret: str
+    exists: bool = True
+    owned: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class RoleRequester:
+    """A PostgresDatabase and its role requests.
+
+    Attributes:
+        intents: The requests, or None if they are unknown. A role that is no longer requested is released but not
+            dropped.
+    """
+
+    owner: RoleOwner
+    created: datetime
+    intents: tuple[RoleIntent, ...] | None
+
+    @property
+    def sort_key(self) -> tuple[datetime, str]:
+        """Key that sorts the oldest resource first."""
+        return self.created, self.owner.uid
+
+    def intent(self, role: str) -> RoleIntent | None:
+        """Return the request for a role, or None. If the role moves between databases, the request to keep it wins."""
+        matches = [each for each in self.intents or () if each.role == role]
+        return min(matches, key=lambda each: (not each.exists, each.secret)) if matches else None
+
+
+@dataclass(frozen=True, slots=True)
+class RoleState:
+    """Current state of a cluster's roles.
+
+    Attributes:
+        owners: Owner of each role from the PostgresCluster status, which is written before the role list.
+        listed: Roles in the spec of the CloudNativePG Cluster.
+        deleted_uids: UIDs of resources that the API server confirmed as deleted. A cache miss is not enough.
+        missing: Roles observed to be absent from the catalog.
+        existing: Roles in the catalog, which count as foreign unless they have an owner.
+    """
+
+    owners: Mapping[str, RoleOwner]
+    listed: Sequence[Mapping[str, Any]] = ()
+    deleted_uids: Collection[str] = frozenset()
+    missing: Collection[str] = frozenset()
+    existing: Collection[str] = frozenset()
+
+    def item(self, role: str) -> Mapping[str, Any] | None:
+        """Return the role's item in the list, or None."""
+        return next((each for each in self.listed if each.get("name") == role), None)
+
+
+@dataclass(frozen=True, slots=True)
+class MergedRoles:
+    """Result of merging role requests.
+
+    Attributes:
+        items: The desired role list, sorted by name. Foreign items are preserved.
+        conflicts: Requests for roles that another resource owns.
+        rejected: Error message for each role that no resource gets.
+    """
+
+    items: tuple[Mapping[str, Any], ...]
+    owners: Mapping[str, RoleOwner]
+    conflicts: tuple[RoleConflict, ...]
+    rejected: Mapping[str, str]
+
+    def build_patch(self, live: Object) -> dict[str, Any] | None:
+        """Return the patch that writes the role list to the Cluster, or None if it is up to date."""
+        return build_merge_patch(
+            ROLE_FIELDS, {"spec": {"managed": {"roles": [dict(each) for each in self.items]}}}, live
+        )
+
+
+@dataclass(slots=True)
+class _MergeBuilder:
+    items: dict[str, Mapping[str, Any]] = field(default_factory=dict)
+    owners: dict[str, RoleOwner] = field(default_factory=dict)
+    conflicts: list[RoleConflict] = field(default_factory=list)
+    rejected: dict[str, str] = field(default_factory=dict)
+
+
+def merge_roles(requesters: Iterable[RoleRequester], state: RoleState) -> MergedRoles:
+    """Assign each role to an owner and build the role list. The order of `requesters` does not matter."""
+    ordered = sorted(requesters, key=lambda each: each.sort_key)
+    builder = _MergeBuilder()
+    requested = {intent.role for each in ordered for intent in each.intents or ()}
+    for role in sorted(requested | state.owners.keys()):
+        _merge_role(role, ordered, state, builder)
+    ours = builder.items.keys() | builder.owners.keys() | state.owners.keys()
+    foreign_items = {str(each.get("name")): each for each in state.listed if each.get("name") not in ours}
+    items = foreign_items | builder.items
+    return MergedRoles(
+        items=tuple(items[role] for role in sorted(items)),
+        owners=builder.owners,
+        conflicts=tuple(builder.conflicts),
+        rejected=builder.rejected,
+    )
+
+
+def _merge_role(role: str, requesters: Sequence[RoleRequester], state: RoleState, builder: _MergeBuilder) -> None:
+    if error := common.role_name_error(role):
+        builder.rejected[role] = error
+        return
+    current_owner = state.owners.get(role)
+    if current_owner is not None and not _is_released(role, current_owner, requesters, state):
+        _assign(role, current_owner, requesters, state, builder)
+        return
+    candidates = [each for each in requesters if _is_candidate(each, role, state)]
+    # A released role still exists and was created for another resource, so it counts as foreign.
+    foreign = current_owner is not None or role in state.existing or state.item(role) is not None
+    winner = next((each for each in candidates if _is_listed_with_secret(each, role, state)), None)
+    winner = winner or next((each for each in candidates if not foreign or _has_proof(each, role)), None)
+    if winner is not None:
+        _assign(role, winner.owner, requesters, state, builder)
+    elif candidates:
+        builder.rejected[role] = (
+            f"role {role} is there already and isn't ours: choose another name, or set adoptionPolicy to adopt"
+        )
+
+
+def _is_released(role: str, owner: RoleOwner, requesters: Sequence[RoleRequester], state: RoleState) -> bool:
+    if owner.uid in state.deleted_uids:
+        return True
+    holder = _find_requester(owner, requesters)
+    return holder is not None and holder.intents is not None and holder.intent(role) is None
+
+
+def _assign(
+    role: str, owner: RoleOwner, requesters: Sequence[RoleRequester], state: RoleState, builder: _MergeBuilder
+) -> None:
+    """Record a role's owner and list item, and a conflict for every other resource that requests it."""
+    holder = _find_requester(owner, requesters)
+    item = _build_item(role, holder, state)
+    if item is None and holder and _requests_drop(holder, role):
+        return
+    builder.owners[role] = owner
+    if item is not None:
+        builder.items[role] = item
+    builder.conflicts += [
+        RoleConflict(role=role, claimed_by=owner, attempted_by=each.owner)
+        for each in requesters
+        if each.owner.uid != owner.uid and _requests_presence(each, role)
+    ]
+
+
+def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Mapping[str, Any] | None:
+    """Return the list item for a role, or None if it needs none."""
+    intent = holder.intent(role) if holder else None
+    listed = state.item(role)
+    if intent is None:
+        return listed
+    if intent.exists:
+        return {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
+    # While the role is listed as present, CloudNativePG may be about to create it.
+    if role in state.missing and (listed is None or listed.get("ensure") == ABSENT):
+        return None
+    return {"name": role, "ensure": ABSENT}
+
+
+def _is_candidate(requester: RoleRequester, role: str, state: RoleState) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and (intent.exists or intent.owned or _is_listed_with_secret(requester, role, state))
+
+
+def _is_listed_with_secret(requester: RoleRequester, role: str, state: RoleState) -> bool:
+    """Return True if the role is listed with the requester's Secret, which means we wrote it and lost the status."""
+    intent, listed = requester.intent(role), state.item(role)
+    secret = (listed or {}).get("passwordSecret") or {}
+    return intent is not None and secret.get("name") == intent.secret
+
+
+def _has_proof(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and intent.owned
+
+
+def _requests_presence(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and intent.exists
+
+
+def _requests_drop(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and not intent.exists
+
+
+def _find_requester(owner: RoleOwner, requesters: Sequence[RoleRequester]) -> RoleRequester | None:
+    """Find the owner by UID. A recreated resource with the same name is a different owner."""
+    return next((each for each in requesters if each.owner.uid == owner.uid), None)
+
+
+WAITING_FOR_CNPG = "WaitingForCNPG"
+"""Condition reason while CloudNativePG is applying a change."""
+
+
+def build_roles_status(merged: MergedRoles, live: Object) -> ManagedRolesStatus:
+    """Build the status of the merged roles from the Cluster's status. Entries for unlisted roles are stale and ignored."""
+    reported = live.status.get("managedRolesStatus") or {}
+    applied = (reported.get("byStatus") or {}).get("reconciled") or ()
+    errors: Mapping[str, Sequence[str]] = reported.get("cannotReconcile") or {}
+    requested = {str(each["name"]) for each in merged.items} & merged.owners.keys()
+    failed = {role: _join_messages(errors[role]) for role in requested if errors.get(role)} | dict(merged.rejected)
+    reconciled = {role for role in requested if role in applied and role not in failed}
+    return ManagedRolesStatus(
+        reconciled=sorted(reconciled) or None,
+        pending=sorted(requested - reconciled - failed.keys()) or None,
+        failed=dict(sorted(failed.items())) or None,
+        role_owners=dict(sorted(merged.owners.items())) or None,
+        conflicts=list(merged.conflicts) or None,
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class RoleReadiness:
+    """Readiness of one PostgresDatabase's roles, with a condition reason and message."""
+
+    ready: bool
+    reason: str
+    message: str
+
+
+def role_readiness(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> RoleReadiness:
+    """Return the readiness of a PostgresDatabase's roles. Roles of other resources are ignored.
+
+    Args:
+        status: The cluster's role status, or None if it has none yet.
+    """
+    reported = status or ManagedRolesStatus()
+    conflicts = [
+        _format_conflict(each)
+        for each in reported.conflicts or ()
+        if each.attempted_by.uid == owner.uid and each.role in roles
+    ]
+    if conflicts:
+        return RoleReadiness(ready=False, reason="RoleConflict", message="; ".join(conflicts))
+    failed = [f"{role}: {message}" for role, message in sorted((reported.failed or {}).items()) if role in roles]
+    if failed:
+        return RoleReadiness(ready=False, reason="RoleReconcileFailed", message="; ".join(failed))
+    waiting = sorted(_pending_roles(owner, roles, reported))
+    if waiting:
+        return RoleReadiness(ready=False, reason=WAITING_FOR_CNPG, message=f"CloudNativePG makes {', '.join(waiting)}")
+    return RoleReadiness(ready=True, reason="RolesAvailable", message="all roles are as declared")
+
+
+def _pending_roles(owner: RoleOwner, roles: Collection[str], reported: ManagedRolesStatus) -> Iterator[str]:
+    owners = reported.role_owners or {}
+    for role in roles:
+        if role not in owners or owners[role].uid != owner.uid or role not in (reported.reconciled or ()):
+            yield role
+
+
+def _format_conflict(conflict: RoleConflict) -> str:
+    owner = f"{conflict.claimed_by.namespace}/{conflict.claimed_by.name}"
+    return f"role {conflict.role} belongs to PostgresDatabase {owner}: choose another name"
+
+
+def _join_messages(messages: Sequence[str]) -> str:
+    return "; ".join(" ".join(each.split()) for each in messages)

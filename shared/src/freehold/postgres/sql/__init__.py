@@ -1,0 +1,1 @@
+"""PostgreSQL catalog queries and statements. Pure."""

@@ -1,0 +1,242 @@
+"""Read privileges, databases and roles from the PostgreSQL catalog, and determine their ownership.
+
+Privileges are aggregated per schema, so the result stays small for any number of tables. Grants made by a role other
+than the object's owner are ignored, because our REVOKE does not affect them.
+
+The proof of ownership of a database or role is its OID plus the UID of the provisioner's cluster, because every new
+server starts with the same OIDs. These OIDs survive failovers and pg_upgrade.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from enum import Enum, StrEnum
+
+from freehold.base.sql import Sql, join, keywords, literal, sql
+from freehold.claims.model import ClaimSpec
+
+
+class PrivilegeScope(StrEnum):
+    """Type of object that a privilege applies to."""
+
+    DATABASE = "DATABASE"
+    SCHEMA = "SCHEMA"
+    TABLES = "TABLES"
+    SEQUENCES = "SEQUENCES"
+    FUTURE_TABLES = "FUTURE TABLES"
+    FUTURE_SEQUENCES = "FUTURE SEQUENCES"
+    ROLE = "ROLE"
+    """The row only shows that a role exists."""
+    EXTENSION = "EXTENSION"
+    """The row only shows that an extension is installed."""
+
+
+METRICS_ROLE = "cnpg_metrics_exporter"
+"""Role that CloudNativePG uses to run metrics queries in their target databases."""
+
+PUBLIC = ""
+"""Grantee value for PUBLIC. No role can have an empty name."""
+
+_PRIVILEGES_QUERY = """
+WITH objects AS (
+  SELECT 'DATABASE' AS scope, '' AS schema, datdba AS owner,
+         coalesce(datacl, pg_catalog.acldefault('d', datdba)) AS acl
+    FROM pg_catalog.pg_database WHERE datname = pg_catalog.current_database()
+  UNION ALL
+  SELECT 'SCHEMA', nspname, nspowner, coalesce(nspacl, pg_catalog.acldefault('n', nspowner))
+    FROM pg_catalog.pg_namespace
+  UNION ALL
+  SELECT CASE relkind WHEN 'S' THEN 'SEQUENCES' ELSE 'TABLES' END, nspname, relowner,
+         coalesce(relacl, pg_catalog.acldefault(CASE relkind WHEN 'S' THEN 's' ELSE 'r' END::"char", relowner))
+    FROM pg_catalog.pg_class JOIN pg_catalog.pg_namespace AS n ON n.oid = relnamespace
+    WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S')
+  UNION ALL
+  SELECT CASE defaclobjtype WHEN 'S' THEN 'FUTURE SEQUENCES' ELSE 'FUTURE TABLES' END, nspname, defaclrole, defaclacl
+    FROM pg_catalog.pg_default_acl JOIN pg_catalog.pg_namespace AS n ON n.oid = defaclnamespace
+    WHERE defaclobjtype IN ('r', 'S')
+), ours AS (
+  SELECT scope, schema, owner, acl,
+         CASE WHEN scope IN ('TABLES', 'SEQUENCES') THEN '' ELSE pg_catalog.pg_get_userbyid(owner) END AS owned_by
+    FROM objects WHERE schema IN ({schemas})
+)
+SELECT scope, schema, owned_by, NULL AS grantee, NULL AS privilege, false AS own, pg_catalog.count(*) AS objects
+  FROM ours GROUP BY scope, schema, owned_by
+UNION ALL
+SELECT scope, schema, owned_by, CASE grantee WHEN 0 THEN '' ELSE pg_catalog.pg_get_userbyid(grantee) END,
+       privilege_type, grantee = owner, pg_catalog.count(*)
+  FROM ours CROSS JOIN LATERAL pg_catalog.aclexplode(acl)
+  WHERE grantor = owner GROUP BY scope, schema, owned_by, grantee, privilege_type, grantee = owner
+UNION ALL
+SELECT 'ROLE', '', '', rolname, NULL, false, 1
+  FROM pg_catalog.pg_roles WHERE rolname = 'cnpg_metrics_exporter'
+UNION ALL
+SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
+"""
+
+
+def build_privileges_query(schemas: Iterable[str]) -> Sql:
+    """Build the query that returns `PrivilegeRow` columns.
+
+    Args:
+        schemas: Schemas to include in addition to public. Others are excluded, because an owner could create enough of
+            them to exhaust the controller's memory.
+    """
+    # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
+    names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
+    return sql(_PRIVILEGES_QUERY, schemas=join(names, ", "))
+
+
+@dataclass(frozen=True, slots=True)
+class PrivilegeRow:
+    """A row of the privileges query.
+
+    Attributes:
+        schema: Schema name, or empty for the database.
+        owned_by: Owner of the object, or the creating role for default privileges. Empty for tables and sequences.
+        grantee: Role name or `PUBLIC`. None if the row holds the total number of objects.
+        grantee_is_owner: True if the grantee has the privilege as the object's owner.
+        objects: Number of objects that the row covers.
+    """
+
+    scope: str
+    schema: str
+    owned_by: str
+    grantee: str | None
+    privilege: str | None
+    grantee_is_owner: bool
+    objects: int
+
+
+@dataclass(frozen=True, slots=True)
+class PrivilegeTarget:
+    """The objects that a grant applies to.
+
+    Attributes:
+        schema: The schema itself or the one containing the objects. Empty for the database.
+        creator: The creating role for default privileges, otherwise empty.
+    """
+
+    scope: PrivilegeScope
+    schema: str = ""
+    creator: str = ""
+
+
+class Catalog:
+    """What is there."""
+
+    def __init__(self, rows: Iterable[PrivilegeRow]) -> None:
+        self._rows = tuple(rows)
+
+    def schema_owner(self, schema: str) -> str | None:
+        """Return the owner of a schema, or None if the schema does not exist."""
+        rows = (each for each in self._rows if each.scope == PrivilegeScope.SCHEMA and each.schema == schema)
+        return next((each.owned_by for each in rows), None)
+
+    def has_role(self, role: str) -> bool:
+        """Return True if the role exists. The query covers only `METRICS_ROLE`."""
+        return any(each.scope == PrivilegeScope.ROLE and each.grantee == role for each in self._rows)
+
+    def has_extension(self, name: str) -> bool:
+        """Return True if the extension is installed."""
+        return any(each.scope == PrivilegeScope.EXTENSION and each.grantee == name for each in self._rows)
+
+    def privileges_on_all(self, target: PrivilegeTarget, grantee: str) -> frozenset[str] | None:
+        """Return the privileges that a role has on every object of the target, or None if there are no objects."""
+        rows = self._rows_for(target)
+        total = sum(each.objects for each in rows if each.grantee is None)
+        if total == 0:
+            return None
+        held = [each for each in rows if each.grantee == grantee and each.privilege]
+        names = {each.privilege for each in held if each.privilege}
+        return frozenset(
+            name for name in names if sum(each.objects for each in held if each.privilege == name) >= total
+        )
+
+    def privileges_on_any(self, target: PrivilegeTarget, grantee: str) -> frozenset[str]:
+        """Return the privileges granted to a role on any object of the target, excluding those it has as the owner."""
+        rows = (each for each in self._rows_for(target) if each.grantee == grantee and not each.grantee_is_owner)
+        return frozenset(each.privilege for each in rows if each.privilege)
+
+    def _rows_for(self, target: PrivilegeTarget) -> list[PrivilegeRow]:
+        return [
+            each
+            for each in self._rows
+            if each.scope == target.scope and each.schema == target.schema and target.creator in ("", each.owned_by)
+        ]
+
+
+OBJECTS_QUERY: Sql = keywords(
+    "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
+    "datallowconn AS open, datistemplate AS template, false AS privileged FROM pg_catalog.pg_database "
+    "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
+    "rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls "
+    "OR oid IN (SELECT member FROM pg_catalog.pg_auth_members) FROM pg_catalog.pg_roles"
+)
+"""Returns the namespace class, name and `CatalogObject` columns of every database and role."""
+
+
+@dataclass(frozen=True, slots=True)
+class CatalogObject:
+    """An existing database or role.
+
+    Attributes:
+        oid: Distinguishes it from earlier objects with the same name on this server.
+        owner: Owner of a database. Empty for a role.
+        can_connect: True if a database accepts connections or a role can log in.
+        template: True if a database is a template.
+        privileged: True if a role has a server-wide attribute such as SUPERUSER or is a member of another role.
+    """
+
+    oid: int
+    owner: str = ""
+    can_connect: bool = True
+    template: bool = False
+    privileged: bool = False
+
+    def uid(self, cluster_uid: str) -> str:
+        """Return the identifier that a claim stores as proof of ownership."""
+        return f"{cluster_uid}/{self.oid}"
+
+
+CatalogObjects = Mapping[tuple[str, str], CatalogObject]
+"""All databases and roles of a server, keyed by (namespace class, name)."""
+
+
+class OwnershipState(Enum):
+    """Relationship between a database or role and the holder of its claim."""
+
+    ABSENT = "it isn't there, and wasn't, or we have dropped it"
+    MISSING = "it was ours, and somebody else has dropped it"
+    OWNED = "the evidence is of this very one"
+    CREATED = "it was made at our request, and the claim has yet to say so"
+    FOREIGN = "it is there, and never was ours"
+    REPLACED = "another one is in the place of ours"
+
+
+def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
+    """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
+    return claim.evidence is not None and (claim.evidence.uid or "").startswith(f"{cluster_uid}/")
+
+
+def classify_ownership(
+    claim: ClaimSpec | None, observed: CatalogObject | None, cluster_uid: str, *, requested: bool
+) -> OwnershipState:
+    """Return the ownership state of a database or role.
+
+    Args:
+        claim: The resource's claim, or None if it holds none.
+        observed: The catalog entry with that name, if any.
+        cluster_uid: UID of the provisioner's cluster. Proof from another cluster is ignored.
+        requested: True if the object appears to have been created by the provisioner at our request.
+    """
+    proof = claim.evidence.uid if claim and claim.evidence else None
+    was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)
+    if observed is None:
+        return OwnershipState.MISSING if was_owned and claim and claim.intent is None else OwnershipState.ABSENT
+    if proof == observed.uid(cluster_uid):
+        return OwnershipState.OWNED
+    # The provisioner recreates a missing role without notice. It creates a database only once.
+    if claim and requested and (claim.mark is not None or (was_owned and not observed.owner)):
+        return OwnershipState.CREATED
+    return OwnershipState.REPLACED if was_owned else OwnershipState.FOREIGN

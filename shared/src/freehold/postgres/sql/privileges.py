@@ -1,0 +1,173 @@
+"""Compare the declared privileges of a database with the catalog and build the statements that correct them.
+
+The owner is unrestricted. The read-write role can read and write data, and keeps additional grants. The read-only role
+is limited to reading. PUBLIC cannot connect.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from freehold.base import sql
+from freehold.base.sql import Sql, identifier, keywords
+from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.sql.catalog import METRICS_ROLE, PUBLIC, Catalog, PrivilegeScope, PrivilegeTarget
+
+_DATABASE_OWNER = "pg_database_owner"
+"""Implicit role of the database owner. It owns the schema public (see "Predefined Roles")."""
+
+_READ_PRIVILEGES, _WRITE_PRIVILEGES = frozenset({"SELECT"}), frozenset({"SELECT", "INSERT", "UPDATE", "DELETE"})
+_CONNECT, _USAGE = frozenset({"CONNECT"}), frozenset({"USAGE"})
+_NO_PRIVILEGES: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
+class DatabaseAccess:
+    """The declared roles and schemas of a database.
+
+    Attributes:
+        admin: The owner role.
+        rw: The read-write role.
+        ro: The read-only role, or None.
+        schemas: Schemas that the roles may use in addition to public.
+    """
+
+    database: str
+    admin: str
+    rw: str
+    ro: str | None = None
+    schemas: tuple[str, ...] = ()
+
+    @classmethod
+    def from_entry(cls, entry: DatabaseDefinition) -> DatabaseAccess:
+        """Build the access declaration from a spec entry."""
+        return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()))
+
+    def missing_schemas(self, catalog: Catalog) -> tuple[str, ...]:
+        """Return the declared schemas that do not exist. CloudNativePG creates them."""
+        return tuple(each for each in self.schemas if catalog.schema_owner(each) is None)
+
+    def corrective_statements(self, catalog: Catalog) -> tuple[Sql, ...]:
+        """Return the statements that correct the privileges, to be run in one transaction. Empty if there is no drift."""
+        return tuple(
+            statement for rule in self._rules(catalog) for statement in rule.statements(self.database, catalog)
+        )
+
+    def _rules(self, catalog: Catalog) -> Iterator[_PrivilegeRule]:
+        database = PrivilegeTarget(PrivilegeScope.DATABASE)
+        yield _PrivilegeRule(database, PUBLIC, _NO_PRIVILEGES, allowed=frozenset({"TEMPORARY"}))
+        yield _PrivilegeRule(database, self.admin, _CONNECT)
+        yield _PrivilegeRule(database, self.rw, _CONNECT)
+        if self.ro:
+            yield _PrivilegeRule(database, self.ro, _CONNECT, allowed=_CONNECT | {"TEMPORARY"})
+        if catalog.has_role(METRICS_ROLE):
+            yield _PrivilegeRule(database, METRICS_ROLE, _CONNECT)
+        for schema in ("public", *self.schemas):
+            owner = catalog.schema_owner(schema)
+            if owner is not None:
+                yield from self._schema_rules(schema, owner)
+
+    def _schema_rules(self, schema: str, owner: str) -> Iterator[_PrivilegeRule]:
+        target = PrivilegeTarget(PrivilegeScope.SCHEMA, schema)
+        yield _PrivilegeRule(target, PUBLIC, _NO_PRIVILEGES, allowed=_USAGE)
+        # Before PostgreSQL 15, all roles could create tables in public. Upgraded databases keep that setup.
+        if owner not in (self.admin, _DATABASE_OWNER):
+            yield _PrivilegeRule(target, self.admin, _USAGE | {"CREATE"})
+        yield _PrivilegeRule(target, self.rw, _USAGE)
+        yield from self._data_rules(schema, self.rw, _WRITE_PRIVILEGES, _USAGE | _READ_PRIVILEGES, limited=False)
+        if self.ro:
+            yield _PrivilegeRule(target, self.ro, _USAGE, allowed=_USAGE)
+            yield from self._data_rules(schema, self.ro, _READ_PRIVILEGES, _READ_PRIVILEGES, limited=True)
+
+    def _data_rules(
+        self, schema: str, role: str, tables: frozenset[str], sequences: frozenset[str], *, limited: bool
+    ) -> Iterator[_PrivilegeRule]:
+        for scope, privileges in (
+            (PrivilegeScope.TABLES, tables),
+            (PrivilegeScope.SEQUENCES, sequences),
+            (PrivilegeScope.FUTURE_TABLES, tables),
+            (PrivilegeScope.FUTURE_SEQUENCES, sequences),
+        ):
+            creator = self.admin if scope in _FUTURE_OBJECT_TYPES else ""
+            yield _PrivilegeRule(
+                PrivilegeTarget(scope, schema, creator), role, privileges, privileges if limited else None
+            )
+
+
+_FUTURE_OBJECT_TYPES = {PrivilegeScope.FUTURE_TABLES: "TABLES", PrivilegeScope.FUTURE_SEQUENCES: "SEQUENCES"}
+
+
+@dataclass(frozen=True, slots=True)
+class _PrivilegeRule:
+    """The privileges that a role must and may have on a target.
+
+    Attributes:
+        allowed: Upper bound on the privileges, or None for no limit.
+    """
+
+    target: PrivilegeTarget
+    role: str
+    required: frozenset[str]
+    allowed: frozenset[str] | None = None
+
+    def statements(self, database: str, catalog: Catalog) -> Iterator[Sql]:
+        held = catalog.privileges_on_all(self.target, self.role)
+        if held is None:
+            # Without objects there is nothing to grant, except for default privileges.
+            held = _NO_PRIVILEGES if self.target.scope in _FUTURE_OBJECT_TYPES else self.required
+        if missing := self.required - held:
+            yield self._statement("GRANT", missing, "TO", database)
+        if self.allowed is not None and (excess := catalog.privileges_on_any(self.target, self.role) - self.allowed):
+            yield self._statement("REVOKE", excess, "FROM", database)
+
+    def _statement(self, verb: str, privileges: frozenset[str], preposition: str, database: str) -> Sql:
+        scope, schema = self.target.scope, identifier(self.target.schema)
+        prefix, target = keywords(""), sql.sql("ALL {scope} IN SCHEMA {schema}", scope=keywords(scope), schema=schema)
+        if scope is PrivilegeScope.DATABASE:
+            target = sql.sql("DATABASE {name}", name=identifier(database))
+        elif scope is PrivilegeScope.SCHEMA:
+            target = sql.sql("SCHEMA {schema}", schema=schema)
+        elif scope in _FUTURE_OBJECT_TYPES:
+            creator = identifier(self.target.creator)
+            prefix = sql.sql(
+                "ALTER DEFAULT PRIVILEGES FOR ROLE {maker} IN SCHEMA {schema} ", maker=creator, schema=schema
+            )
+            target = keywords(_FUTURE_OBJECT_TYPES[scope])
+        return sql.sql(
+            "{prefix}{verb} {privileges} ON {target} {preposition} {role}",
+            prefix=prefix,
+            verb=keywords(verb),
+            privileges=keywords(", ".join(sorted(privileges))),
+            target=target,
+            preposition=keywords(preposition),
+            role=keywords("PUBLIC") if self.role == PUBLIC else identifier(self.role),
+        )
+
+
+TERMINATE_UNAUTHORIZED_SESSIONS: Sql = keywords(
+    "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity "
+    "WHERE datname = pg_catalog.current_database() "
+    "AND NOT pg_catalog.has_database_privilege(usesysid, datid, 'CONNECT')"
+)
+"""Terminates the sessions of roles that lack CONNECT. PostgreSQL checks it only when a session starts."""
+
+
+def revoke_connect_statement(role: str, database: str) -> Sql:
+    """Return the statement that blocks new sessions of a role. Commit it before `role_cleanup_statements`."""
+    return sql.sql(
+        "REVOKE CONNECT ON DATABASE {name} FROM {role} CASCADE", name=identifier(database), role=identifier(role)
+    )
+
+
+def role_cleanup_statements(role: str, admin: str) -> tuple[Sql, ...]:
+    """Return the statements that must run in each database that a role uses before the role can be dropped.
+
+    The role's objects are reassigned to `admin`, the database owner, so no data is lost.
+    """
+    return (
+        # Otherwise a session's temporary views and SECURITY DEFINER functions would be reassigned and run as the owner.
+        TERMINATE_UNAUTHORIZED_SESSIONS,
+        sql.sql("REASSIGN OWNED BY {role} TO {admin}", role=identifier(role), admin=identifier(admin)),
+        sql.sql("DROP OWNED BY {role}", role=identifier(role)),
+    )

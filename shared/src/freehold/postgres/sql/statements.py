@@ -1,0 +1,138 @@
+"""Rules and statements for dropping databases and roles, and for the credential sweep after a restore.
+
+Freehold drops databases itself. CloudNativePG would drop any database with a matching name when its Database object is
+deleted, and cannot drop one with open sessions, which poolers keep.
+
+A restored cluster has roles whose passwords are known to users of the source. The sweep removes their passwords and
+LOGIN once, before any roles are requested. Declared roles then regain both from their own Secrets. The sweep marker is
+stored in the status before the Cluster is created, so a crash cannot skip the sweep. Clusters that Freehold did not
+restore are never swept.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from freehold.base import sql
+from freehold.base.sql import Sql, identifier, keywords
+from freehold.claims.model import OwnershipProof, Retention
+from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
+from freehold.postgres.cnpg.secrets import SUPERUSER
+
+
+def should_retain(policy: str | None, proof: OwnershipProof | None) -> bool:
+    """Return True if a database is retained. An adopted database is dropped only with an explicit Delete policy."""
+    return policy == "Retain" or (policy is None and proof is not None and proof.how == "adopted")
+
+
+def roles_owned_by(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> frozenset[str]:
+    """Return the roles that the cluster's status still assigns to the owner. Unlisted roles count as released."""
+    owners: Mapping[str, RoleOwner] = (status.role_owners if status else None) or {}
+    return frozenset(role for role in roles if role in owners and owners[role].uid == owner.uid)
+
+
+def unlisted_retention(last: Retention | None, uid: str, generation: int) -> Retention:
+    """Return the retention record for a database that the spec no longer lists.
+
+    The policy is Retain if a generation was missed, because it may have set Retain. It is also Retain if this resource
+    was never observed to list the database.
+
+    Args:
+        last: The record in the claim, if any.
+        uid: UID of the resource.
+        generation: Current generation of the spec.
+    """
+    if last is None or last.uid != uid or last.generation not in (None, generation - 1):
+        return Retention(uid=uid, deletion_policy="Retain")
+    return Retention(uid=uid, deletion_policy=last.deletion_policy)
+
+
+def drop_database_statements(database: str, *, template: bool) -> Iterator[Sql]:
+    """Yield the statements that drop a database and terminate its sessions.
+
+    Run each one separately, from another database.
+
+    Args:
+        template: True if the database is a template. PostgreSQL does not drop templates.
+    """
+    name = identifier(database)
+    if template:
+        yield sql.sql("ALTER DATABASE {name} WITH IS_TEMPLATE false", name=name)
+    yield sql.sql("DROP DATABASE {name} WITH (FORCE)", name=name)
+
+
+def drop_role_statement(role: str) -> Sql:
+    """Return the DROP ROLE statement. It fails while any object depends on the role."""
+    return sql.sql("DROP ROLE {role}", role=identifier(role))
+
+
+CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", "cnpg_metrics_exporter"})
+"""CloudNativePG's own roles, which log in without a password."""
+
+LOGIN_ROLES_QUERY: Sql = keywords(
+    "SELECT rolname, rolpassword IS NOT NULL AS password FROM pg_catalog.pg_authid "
+    "WHERE (rolcanlogin OR rolpassword IS NOT NULL) AND NOT pg_catalog.starts_with(rolname::text, 'pg_') "
+    "ORDER BY rolname"
+)
+"""Returns the `LoginRole` columns."""
+
+LOCK_ROLES: Sql = keywords("LOCK TABLE pg_catalog.pg_authid IN SHARE ROW EXCLUSIVE MODE")
+"""First statement of a sweep. Once it waits for the lock, other role changes queue behind it. Logins continue."""
+
+TERMINATE_BLOCKERS: Sql = keywords(
+    "SELECT pg_catalog.pg_terminate_backend(pg_catalog.unnest(pg_catalog.pg_blocking_pids(pid))) "
+    "FROM pg_catalog.pg_locks WHERE relation = 'pg_catalog.pg_authid'::regclass AND mode = 'ShareRowExclusiveLock'"
+)
+"""Runs concurrently with a sweep that waits for its lock.
+
+Any role can change its own password and leave the transaction open. Terminating sessions beforehand would not help,
+because the old password still works.
+"""
+
+TERMINATE_NOLOGIN_SESSIONS: Sql = keywords(
+    "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity "
+    "JOIN pg_catalog.pg_roles ON pg_roles.oid = usesysid WHERE NOT rolcanlogin"
+)
+"""Runs after a sweep, because the server briefly accepted the old passwords."""
+
+
+@dataclass(frozen=True, slots=True)
+class LoginRole:
+    """A role that has LOGIN or a password."""
+
+    role: str
+    has_password: bool
+
+
+def is_sweep_due(marker: CredentialSweep | None, uid: str) -> bool:
+    """Return True if a cluster needs a credential sweep.
+
+    Args:
+        marker: Sweep status, or None if the cluster was not restored.
+        uid: UID of the CloudNativePG Cluster. A recreated Cluster restores the roles again.
+    """
+    return marker is not None and not (marker.completed and marker.cluster_uid == uid)
+
+
+def completed_sweep(uid: str) -> CredentialSweep:
+    """Return the status of a completed sweep of the CloudNativePG Cluster with this UID."""
+    return CredentialSweep(completed=True, cluster_uid=uid)
+
+
+def sweep_statements(roles: Iterable[LoginRole]) -> tuple[Sql, ...]:
+    """Return the idempotent statements of a sweep, to be run in one transaction.
+
+    The superuser is skipped, because CloudNativePG sets its password from its Secret.
+    """
+    return tuple(_iter_sweep_statements(roles))
+
+
+def _iter_sweep_statements(roles: Iterable[LoginRole]) -> Iterator[Sql]:
+    for each in roles:
+        if each.role == SUPERUSER:
+            continue
+        if each.role not in CNPG_ROLES:
+            yield sql.sql("ALTER ROLE {role} WITH NOLOGIN PASSWORD NULL", role=identifier(each.role))
+        elif each.has_password:
+            yield sql.sql("ALTER ROLE {role} WITH PASSWORD NULL", role=identifier(each.role))

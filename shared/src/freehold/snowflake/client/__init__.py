@@ -1,0 +1,1 @@
+"""Access to Snowflake: driver, sessions, circuit breaker, rate limiter and SHOW cache."""

@@ -1,0 +1,341 @@
+"""The Snowflake client: execute statements, observe objects, check privileges and verify logins.
+
+An object that SHOW does not list is proven absent only if the role can see all objects. RESOLVE ALL or MANAGE GRANTS on
+the account makes SHOW list every object that follows the general visibility rule. Shares do not follow it. See "Access
+control privileges" in the Snowflake documentation.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import AsyncGenerator, Callable, Collection, Iterable
+from contextlib import aclosing
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+from typing import Self
+
+from freehold.base import context, sql
+from freehold.base.identifiers import unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.client import metrics, show_cache
+from freehold.snowflake.client.circuit_breaker import CircuitBreakers
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, CredentialsRefused, SnowflakeError, TruncatedResult
+from freehold.snowflake.client.executor import Executor, NoopLimiter, StatementLimiter
+from freehold.snowflake.client.login_guard import LoginGuard
+from freehold.snowflake.client.session import (
+    SESSION_INFO_QUERY,
+    Session,
+    SessionInfo,
+    SessionPool,
+    count_setup_statements,
+    parse_session_info,
+)
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.client.show_cache import ShowCache
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Depth, Observation, Parameter, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.sql.query_tag import QueryTag, session_tag
+
+FULL_VISIBILITY_PRIVILEGES = frozenset({"RESOLVE ALL", "MANAGE GRANTS"})
+"""Account privileges that each make all objects visible."""
+
+LARGE_ROLE_GRANTS = 500
+"""For a role with more grants than this, SHOW GRANTS ON ACCOUNT is tried first.
+
+SHOW GRANTS TO ROLE returns a row for each object that the role owns, and each DROP checks visibility. Dropping n
+objects would otherwise read n squared rows.
+"""
+
+
+def grants_to_role(grants: Iterable[Row], role: str) -> list[Row]:
+    """Return the SHOW GRANTS ON rows whose grantee is the account role with this exact name."""
+    return [row for row in grants if row["granted_to"] == "ROLE" and unquote(str(row["grantee_name"])) == role]
+
+
+def privileges_on_account(grants: Iterable[Row]) -> frozenset[str]:
+    """Return the account privileges in SHOW GRANTS rows."""
+    return frozenset(str(row["privilege"]) for row in grants if row["granted_on"] == "ACCOUNT")
+
+
+def inherited_roles(grants: Iterable[Row]) -> frozenset[str]:
+    """Return the exact names of the account roles granted in SHOW GRANTS TO ROLE rows."""
+    return frozenset(
+        unquote(str(row["name"])) for row in grants if row["granted_on"] == "ROLE" and row["privilege"] == "USAGE"
+    )
+
+
+_POOL_CAPACITY = 64
+_SESSION_IDLE_SECONDS = 600.0
+
+
+class SnowflakeClient:
+    """The Snowflake client of a process. Safe for concurrent use by multiple tasks.
+
+    Args:
+        installation: Installation ID, included in every query tag.
+        statement_timeout: Time limit of a statement, in whole seconds.
+        login_guard: Serializes logins. The default only knows about the logins of this client.
+        rate_limiter: Unlimited by default.
+        fence: Called immediately before every statement. Raises to prevent sending it.
+        current_time: Returns monotonic seconds.
+    """
+
+    def __init__(
+        self,
+        installation: str,
+        *,
+        statement_timeout: timedelta = STATEMENT_TIMEOUT,
+        login_guard: LoginGuard | None = None,
+        rate_limiter: StatementLimiter | None = None,
+        fence: Callable[[], None] = lambda: None,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._installation = installation
+        self._statement_timeout = statement_timeout
+        self._login_guard = login_guard or LoginGuard()
+        self._rate_limiter = rate_limiter or NoopLimiter()
+        self._fence = fence
+        self._pool = SessionPool(
+            self._open_session, capacity=_POOL_CAPACITY, idle_seconds=_SESSION_IDLE_SECONDS, clock=clock
+        )
+        self.breakers = CircuitBreakers(clock=clock)
+        self._executor = Executor(
+            self._pool, installation, breakers=self.breakers, rate_limiter=self._rate_limiter, fence=fence, clock=clock
+        )
+        self._show_cache = ShowCache(partial(self._executor.read, tag=None), clock)
+        self._large_roles: set[str] = set()
+        metrics.SESSIONS.set_callback(self._pool.session_counts)
+        metrics.BREAKER_STATE.set_callback(
+            lambda: [((provider,), state) for provider, state in self.breakers.states.items()]
+        )
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self._pool.close()
+
+    def forget(self, provider: str) -> None:
+        """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""
+        self.breakers.forget(provider)
+        self._show_cache.forget(provider)
+        self._pool.evict_provider(provider)
+
+    async def execute(
+        self,
+        settings: ConnectionSettings,
+        statement: Sql,
+        tag: QueryTag,
+        *,
+        timeout: timedelta | None = None,
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
+        """Send a statement exactly once. Only the caller knows whether a retry is safe.
+
+        Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
+
+        Args:
+            timeout: A longer time limit than the default, in whole seconds.
+            precondition: Called immediately before sending, after any login. Raises to prevent sending.
+
+        Raises:
+            LoginFailed: Nothing was sent.
+            OutcomeUnknown: The statement may have run.
+            SnowflakeError: The server rejected the statement.
+        """
+        effective_timeout = self._effective_timeout(settings, timeout) if timeout else None
+        return await self._executor.send(settings, statement, tag, timeout=effective_timeout, precondition=precondition)
+
+    async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
+        """Return the rows of a read-only statement. Like `execute`, but retries short-lived failures."""
+        return await self._executor.read(settings, query, tag)
+
+    async def observe(
+        self,
+        settings: ConnectionSettings,
+        kind: Kind,
+        target: Target,
+        depth: Depth,
+        tag: QueryTag,
+        *,
+        details: Collection[str] = (),
+        not_before: float | None = None,
+    ) -> Observation | None:
+        """Read the state of one object, as of the start of this call or later.
+
+        Args:
+            depth: "shallow" runs one SHOW. "deep" also reads the parameters and `details`.
+            details: Names of the detail queries to run.
+            not_before: Monotonic time. If set, a cached SHOW row that was read after this time is acceptable.
+
+        Returns:
+            The observation, with only the SHOW row if the role can read nothing else. None if SHOW has no matching row,
+                which means that the object is absent or invisible to the role.
+
+        Raises:
+            LoginFailed: No session could be opened.
+            TruncatedResult: SHOW reached its row limit, so a missing row proves nothing.
+            SnowflakeError: Of class MISSING if the containing object is absent or invisible.
+        """
+        cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
+        # A cache miss does not prove absence, so query the object directly.
+        row = cached or await self._show_row(settings, kind, target, tag)
+        if row is None:
+            return None
+        observation = Observation(row, cached=cached is not None)
+        if reason := kind.unreadable_reason(row):
+            return replace(observation, unreadable=reason)
+        if depth == "shallow":
+            return observation
+        try:
+            return await self._observe_details(settings, kind, target, observation, tag, details)
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+            # RESOLVE ALL reveals that an object exists, but none of its details.
+            return replace(observation, unreadable=str(error))
+
+    async def _cached_row(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
+    ) -> Row | None:
+        names = kind.lookup_keys(target)
+        snapshot = await self._show_cache.get_if_cheaper(
+            settings, show_cache.enclosing_scope(kind, target), not_before, names[0]
+        )
+        rows = [row for name in names for row in snapshot.rows_named(name)] if snapshot else []
+        return kind.find_row(target, rows)
+
+    async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
+        rows = await self._executor.read(settings, kind.build_show(target), tag)
+        row = kind.find_row(target, rows)
+        if row is None and len(rows) >= show_cache.SHOW_ROW_LIMIT:
+            raise TruncatedResult(
+                f"SHOW answered with {len(rows)} rows, its limit, and {target.name} wasn't among them",
+                error_class=ErrorClass.TERMINAL,
+            )
+        return row
+
+    async def _observe_details(
+        self,
+        settings: ConnectionSettings,
+        kind: Kind,
+        target: Target,
+        observation: Observation,
+        tag: QueryTag,
+        details: Collection[str],
+    ) -> Observation:
+        parameters: tuple[Row, ...] = ()
+        if kind.parameters:
+            parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
+        results, broken = dict[str, tuple[Row, ...]](), ""
+        for name in details:
+            try:
+                results[name] = await self._executor.read(settings, kind.details[name](target), tag)
+            except SnowflakeError as error:
+                if error.number not in kind.broken_by:
+                    raise
+                broken = str(error)
+        return replace(
+            observation,
+            parameters={str(each["key"]): Parameter(str(each["value"]), str(each["level"])) for each in parameters},
+            details=results,
+            broken=broken,
+        )
+
+    async def can_see_all_objects(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
+        """Return True if the session's role sees all objects, so that a missing SHOW row proves absence."""
+        return await self.has_account_privilege(settings, FULL_VISIBILITY_PRIVILEGES, tag)
+
+    async def has_account_privilege(
+        self, settings: ConnectionSettings, privileges: Collection[str], tag: QueryTag, role: str | None = None
+    ) -> bool:
+        """Return True if a role has any of the given privileges on the account, directly or by inheritance.
+
+        The result is never cached, because a privilege that was just revoked must not count.
+
+        Args:
+            role: Exact name of the role. Defaults to the session's role.
+        """
+        async with aclosing(self.account_privileges(settings, tag, role)) as held:
+            async for each in held:
+                if each in privileges:
+                    return True
+        return False
+
+    async def account_privileges(
+        self, settings: ConnectionSettings, tag: QueryTag, role: str | None = None
+    ) -> AsyncGenerator[str, None]:
+        """Lazily yield the account privileges of a role, walking the role hierarchy breadth first."""
+        queue = [role or settings.role or (await self._session_info(settings)).role]
+        seen = set(queue)
+        while queue:
+            name = queue.pop(0)
+            if name in self._large_roles:
+                for each in await self._direct_privileges(settings, name, tag):
+                    yield each
+            query = sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(name))
+            grants = await self._executor.read(settings, query, tag)
+            if len(grants) > LARGE_ROLE_GRANTS:
+                self._large_roles.add(name)
+            for each in privileges_on_account(grants):
+                yield each
+            new = sorted(inherited_roles(grants) - seen)
+            seen.update(new)
+            queue.extend(new)
+
+    async def _direct_privileges(self, settings: ConnectionSettings, role: str, tag: QueryTag) -> frozenset[str]:
+        """Return the role's privileges from SHOW GRANTS ON ACCOUNT. This shortcut may be incomplete."""
+        try:
+            grants = await self._executor.read(settings, sql.keywords("SHOW GRANTS ON ACCOUNT"), tag)
+        except SnowflakeError as error:
+            if not error.outcome_known:
+                raise
+            return frozenset()
+        return privileges_on_account(grants_to_role(grants, role))
+
+    async def verify(self, settings: ConnectionSettings) -> SessionInfo:
+        """Log in if no session is open, and return the current account, user and role.
+
+        Raises:
+            LoginFailed: The login failed, here or in another process.
+        """
+        try:
+            await self._login_guard.check(settings)
+        except CredentialsRefused:
+            # An existing session may still work, but does not prove that the credential is valid.
+            self._pool.evict(settings)
+            raise
+        return await self._session_info(settings)
+
+    async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
+        """Return Snowflake's current time, truncated to milliseconds like created_on."""
+        (row,) = await self._executor.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
+        now = row["now"]
+        if not isinstance(now, datetime):
+            raise TypeError(f"CURRENT_TIMESTAMP() is {now!r}, a timestamp was expected")
+        return now
+
+    async def _session_info(self, settings: ConnectionSettings) -> SessionInfo:
+        return parse_session_info(await self._executor.read(settings, SESSION_INFO_QUERY, None))
+
+    async def _open_session(self, settings: ConnectionSettings) -> Session:
+        tag = session_tag(self._installation, settings.query_tag)
+        # Take the tokens before the login lock, so other logins of this user do not wait for our rate limit. Use the
+        # highest priority, because any task may be waiting for this session.
+        with context.use_priority(0):
+            for _ in range(count_setup_statements(settings)):
+                await self._rate_limiter.take(settings)
+        async with self._login_guard.attempt(settings):
+            with metrics.track_login():
+                return await Session.open(
+                    settings, tag, self._effective_timeout(settings, self._statement_timeout), self._fence
+                )
+
+    def _effective_timeout(self, settings: ConnectionSettings, timeout: timedelta) -> timedelta:
+        # A replica that takes over from a failed process waits only as long as that process's statements may run.
+        longest = max(timeout, self._statement_timeout)
+        return min((longest, *filter(None, (settings.statement_timeout, settings.context.statement_timeout))))

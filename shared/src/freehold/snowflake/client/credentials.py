@@ -1,0 +1,294 @@
+"""Parse credentials from Secrets and fetch OAuth access tokens.
+
+Credentials are parsed up front, so mistakes are reported before anything is sent. No part of a secret appears in a
+message or `repr`. Messages use the `source` of a credential instead, such as `Secret team-a/snowflake, key
+private_key.pem`.
+"""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache
+from pathlib import Path
+
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    NoEncryption,
+    PrivateFormat,
+    PublicFormat,
+    load_der_private_key,
+    load_pem_private_key,
+)
+
+from freehold.snowflake.client.errors import ConfigurationError, NotSupported, SecretNotFound
+from freehold.snowflake.model.secrets import SecretKeyReference
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy
+
+_MINIMUM_RSA_BITS = 2048
+_PEM_HEADER = b"-----BEGIN"
+_DER_SEQUENCE_TAG = b"\x30"
+"""First byte of every DER-encoded key."""
+
+
+@dataclass(frozen=True, slots=True)
+class KeyPair:
+    """A private key whose public key is registered in Snowflake.
+
+    Attributes:
+        private_key: Unencrypted PKCS #8 in DER.
+        fingerprint: Public key fingerprint as shown by DESCRIBE USER, `SHA256:<base64>`.
+    """
+
+    source: str
+    private_key: bytes = field(repr=False)
+    fingerprint: str
+
+
+@dataclass(frozen=True, slots=True)
+class Password:
+    """A user's password."""
+
+    source: str
+    password: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class ProgrammaticAccessToken:
+    """A programmatic access token that Snowflake issued for a user."""
+
+    source: str
+    token: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class OAuthToken:
+    """An access token that an external process refreshes in the Secret before it expires."""
+
+    source: str
+    token: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class ClientCredentials:
+    """OAuth client credentials, used to fetch an access token for each login.
+
+    Attributes:
+        source: Location of the client secret.
+        token_url: HTTPS URL of the token endpoint.
+        scope: Scope to request. None requests the session's role.
+    """
+
+    source: str
+    client_id: str
+    client_secret: str = field(repr=False)
+    token_url: str
+    scope: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class WorkloadIdentity:
+    """The identity of Freehold's pod. The token in `token_file` is rotated in place."""
+
+    source: str
+    token_file: Path
+
+
+RoleScopedCredential = OAuthToken | ClientCredentials
+"""Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
+
+Credential = KeyPair | Password | ProgrammaticAccessToken | OAuthToken | ClientCredentials | WorkloadIdentity
+
+
+def decode_secret(value: bytes, source: str) -> str:
+    """Decode a secret value, removing the trailing newline that `echo` and editors add.
+
+    Raises:
+        ConfigurationError: The value is not valid UTF-8.
+    """
+    try:
+        return _strip_newline(value).decode()
+    except UnicodeDecodeError:
+        # Suppress the cause, which contains part of the secret.
+        raise ConfigurationError(f"{source}: the value is no text in UTF-8: store it as it is typed") from None
+
+
+def parse_token(value: bytes, source: str) -> str:
+    """Decode a token, removing surrounding whitespace.
+
+    Raises:
+        ConfigurationError: The value is not a valid token.
+    """
+    decoded = decode_secret(value.strip(), source)
+    if not decoded.isascii() or not decoded.isprintable() or " " in decoded:
+        raise ConfigurationError(f"{source}: the value is no token: store nothing but the token, in one line")
+    return decoded
+
+
+def parse_key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
+    """Parse a private key.
+
+    Args:
+        stored: An EC key or an RSA key of at least 2048 bits. The format is PKCS #8 (optionally encrypted), PKCS #1 or
+            SEC 1, encoded as PEM, DER or base64 of either.
+        passphrase: Passphrase of an encrypted key. A trailing newline is ignored.
+        source: Location of the key, for messages.
+
+    Raises:
+        ConfigurationError: The key is unusable.
+    """
+    key = _load_private_key(_normalize_key(stored, source), _strip_newline(passphrase) if passphrase else None, source)
+    if not isinstance(key, rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey):
+        raise ConfigurationError(f"{source}: Snowflake takes RSA and EC keys, this one is of another kind")
+    if isinstance(key, rsa.RSAPrivateKey) and key.key_size < _MINIMUM_RSA_BITS:
+        raise ConfigurationError(
+            f"{source}: the RSA key has {key.key_size} bits, Snowflake asks for {_MINIMUM_RSA_BITS} or more"
+        )
+    public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
+    return KeyPair(
+        source=source,
+        private_key=key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption()),
+        fingerprint="SHA256:" + base64.b64encode(hashlib.sha256(public).digest()).decode(),
+    )
+
+
+def _normalize_key(stored: bytes, source: str) -> bytes:
+    """Return the key as PEM or DER, undoing any base64 encoding and escaped newlines."""
+    if _PEM_HEADER not in stored and not stored.startswith(_DER_SEQUENCE_TAG):
+        try:
+            stored = base64.b64decode(b"".join(stored.replace(b"\\n", b"\n").split()), validate=True)
+        except binascii.Error:
+            raise ConfigurationError(
+                f"{source}: this is no private key: a line -----BEGIN PRIVATE KEY----- or "
+                "-----BEGIN ENCRYPTED PRIVATE KEY----- is missing, and it isn't base64 of one either"
+            ) from None
+    if _PEM_HEADER not in stored:
+        return stored
+    if b"PRIVATE KEY-----" not in stored:
+        raise ConfigurationError(f"{source}: this is a public key or a certificate, the private key is needed")
+    # Environment variables and JSON often contain escaped newlines.
+    return stored.replace(b"\\r", b"").replace(b"\\n", b"\n")
+
+
+# Every reconcile loads its key, and validating an RSA key blocks the event loop for tens of milliseconds. Without the
+# cache, many concurrent reconciles would block it until a Lease expires.
+@lru_cache(maxsize=1024)
+def _load_private_key(key: bytes, passphrase: bytes | None, source: str) -> PrivateKeyTypes:
+    load = load_pem_private_key if _PEM_HEADER in key else load_der_private_key
+    try:
+        return load(key, passphrase)
+    except TypeError as error:
+        raise ConfigurationError(
+            f"{source}: the private key is encrypted: put its passphrase into the same Secret and name the key in "
+            "spec.credentials.passphraseKey"
+            if passphrase is None
+            else f"{source}: the private key isn't encrypted: remove spec.credentials.passphraseKey"
+        ) from error
+    except (ValueError, UnsupportedAlgorithm) as error:
+        raise ConfigurationError(
+            f"{source}: the private key can't be read: it is damaged or of an unknown form"
+            if passphrase is None
+            else f"{source}: the private key can't be decrypted: the passphrase is wrong, or the key is damaged"
+        ) from error
+
+
+def _strip_newline(value: bytes) -> bytes:
+    return value.removesuffix(b"\n").removesuffix(b"\r")
+
+
+@dataclass(frozen=True, slots=True)
+class SecretValues:
+    """The data of a Secret, accessed by key reference. `data` is None if the Secret does not exist."""
+
+    namespace: str
+    data: Mapping[str, bytes] | None = field(repr=False)
+
+    def source(self, reference: SecretKeyReference) -> str:
+        """Describe the location of a value, for messages."""
+        return f"Secret {self.namespace}/{reference.name}, key {reference.key}"
+
+    def value(self, reference: SecretKeyReference) -> bytes:
+        """Return the raw value of a key.
+
+        Raises:
+            SecretNotFound: The Secret or the key is missing, or the value is empty.
+        """
+        name, key = f"{self.namespace}/{reference.name}", reference.key
+        if self.data is None:
+            raise SecretNotFound(f"Secret {name} doesn't exist: create it with the key {key}")
+        if key not in self.data:
+            raise SecretNotFound(f"Secret {name} has no key {key}: it has {', '.join(sorted(self.data)) or 'none'}")
+        if not self.data[key].strip():
+            raise SecretNotFound(f"Secret {name}: the value of key {key} is empty")
+        return self.data[key]
+
+    def text(self, reference: SecretKeyReference) -> str:
+        """Return the value of a key as a string, without a trailing newline.
+
+        Raises:
+            SecretNotFound: The Secret or the key is missing, or the value is empty.
+            ConfigurationError: The value is not valid UTF-8.
+        """
+        return decode_secret(self.value(reference), self.source(reference))
+
+
+def build_credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPolicy) -> Credential:
+    """Build the credential of a ProviderConfig.
+
+    Raises:
+        ConfigurationError: The credential is unusable. The message names the field, or the Secret and key.
+    """
+    if spec.authentication_type == "WorkloadIdentity":
+        return _build_workload_identity(spec, policy)
+    if spec.authentication_type == "OAuthClientCredentials":
+        return _build_client_credentials(spec, values)
+    if spec.credentials is None:
+        raise ConfigurationError("spec.credentials is missing: name the Secret and the key that hold the credential")
+    if spec.user is None and spec.authentication_type != "OAuthToken":
+        raise ConfigurationError("spec.user is missing: write the login name of the user")
+    reference = spec.credentials.secret_ref
+    value, source = values.value(reference), values.source(reference)
+    match spec.authentication_type:
+        case "UsernamePassword":
+            return Password(source, decode_secret(value, source))
+        case "ProgrammaticAccessToken":
+            return ProgrammaticAccessToken(source, parse_token(value, source))
+        case "OAuthToken":
+            return OAuthToken(source, parse_token(value, source))
+    passphrase = None
+    if spec.credentials.passphrase_key:
+        passphrase = values.value(reference.model_copy(update={"key": spec.credentials.passphrase_key}))
+    return parse_key_pair(value, passphrase, source)
+
+
+def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) -> ClientCredentials:
+    if spec.oauth is None:
+        raise ConfigurationError("spec.oauth is missing: write clientId, clientSecretRef and tokenRequestURL")
+    reference = spec.oauth.client_secret_ref
+    return ClientCredentials(
+        source=values.source(reference),
+        client_id=spec.oauth.client_id,
+        client_secret=values.text(reference),
+        token_url=spec.oauth.token_request_url,
+        scope=spec.oauth.scope,
+    )
+
+
+def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> WorkloadIdentity:
+    if spec.workload_identity and spec.workload_identity.provider != "OIDC":
+        raise NotSupported(
+            f"spec.workloadIdentity.provider {spec.workload_identity.provider} isn't supported yet: use OIDC"
+        )
+    if policy.token_file is None:
+        raise NotSupported(
+            "this installation of Freehold has no workload identity: ask who runs it to set workloadIdentity.enabled, "
+            "or use a Secret"
+        )
+    return WorkloadIdentity(f"the workload identity token {policy.token_file}", policy.token_file)

@@ -1,0 +1,419 @@
+"""Wrapper around the Snowflake connector. No other module imports `snowflake.connector`.
+
+Observed with snowflake-connector-python 5.2, a thin Python layer over a Rust core:
+
+- It cannot be used in a forked child process.
+- `execute(timeout=...)` has no effect.
+- Canceling the task that awaits a statement aborts the statement on the server.
+- A cursor that is shared by two tasks loses results.
+- A dead session still reports itself as open and valid.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import os
+import re
+import tempfile
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any, Self
+from urllib.parse import unquote, urlsplit
+from urllib.request import getproxies, proxy_bypass
+
+from snowflake.connector import aio, errors
+
+from freehold.base import redaction, sql
+from freehold.base.sql import Sql
+from freehold.snowflake.client import oauth
+from freehold.snowflake.client.credentials import (
+    ClientCredentials,
+    KeyPair,
+    OAuthToken,
+    Password,
+    ProgrammaticAccessToken,
+)
+from freehold.snowflake.client.error_codes import ErrorClass, classify
+from freehold.snowflake.client.errors import (
+    OUTCOME_UNKNOWN_NUMBERS,
+    CredentialsRefused,
+    LoginFailed,
+    LoginNotAttempted,
+    OutcomeUnknown,
+    RoleNotGranted,
+    SnowflakeError,
+    TlsFailed,
+    Unreachable,
+)
+from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.provider.authentication import (
+    FIXED_PARAMETERS,
+    QUERY_TAG_PARAMETER,
+    ROW_LIMIT_PARAMETER,
+    TIMEOUT_PARAMETER,
+)
+
+_BLACKHOLE_PROXY = Proxy("http", "127.0.0.1", 1)
+"""A proxy that refuses all connections. Nothing listens on port 1, and only root could."""
+
+_DEFAULT_PORTS = {"http": 80, "https": 443}
+
+_AWS_REGION = re.compile(r"AWS_([A-Z]+(?:_GOV)?_[A-Z]+_\d+)")
+"""An AWS region as returned by CURRENT_REGION(), optionally preceded by a region group."""
+
+
+def proxy_options(settings: ConnectionSettings) -> Mapping[str, object]:
+    """Return the proxy arguments that let the connector reach the account and no other host.
+
+    The connector always follows redirects and resends the credential. To contain that, traffic to all other hosts goes
+    through the configured proxy or, for direct connections, through an unreachable one.
+    """
+    proxy = settings.proxy or _proxy_from_environment(settings.host)
+    if proxy is None or proxy.bypasses(settings.host):
+        return _to_connector_options(replace(_BLACKHOLE_PROXY, bypass=",".join(_direct_hosts(settings))))
+    return _to_connector_options(replace(proxy, bypass=""))
+
+
+def result_storage_domains(account_key: str) -> Iterator[str]:
+    """Yield the cloud storage domains from which large results are downloaded, given a verified account key."""
+    if aws := _AWS_REGION.search(account_key):
+        region = aws[1].lower().replace("_", "-")
+        yield from (".s3.amazonaws.com", f".s3.{region}.amazonaws.com{'.cn' if region.startswith('cn-') else ''}")
+    elif "AZURE_" in account_key:
+        yield from (".blob.core.windows.net", ".blob.core.usgovcloudapi.net", ".blob.core.chinacloudapi.cn")
+    elif "GCP_" in account_key:
+        yield "storage.googleapis.com"
+
+
+def _direct_hosts(settings: ConnectionSettings) -> Iterator[str]:
+    yield settings.host.strip("[]")
+    yield from settings.domains
+    yield from result_storage_domains(settings.account_key or "")
+
+
+def _proxy_from_environment(host: str) -> Proxy | None:
+    """Return the proxy that the process environment configures for a host, or None."""
+    proxies = getproxies()
+    url = proxies.get("https") or proxies.get("all")
+    if not url or proxy_bypass(host):
+        return None
+    parts = urlsplit(url if "://" in url else f"http://{url}")
+    return Proxy(
+        scheme=parts.scheme,
+        host=parts.hostname or "",
+        port=parts.port or _DEFAULT_PORTS.get(parts.scheme, _DEFAULT_PORTS["http"]),
+        user=unquote(parts.username) if parts.username else None,
+        password=unquote(parts.password or ""),
+    )
+
+
+def _to_connector_options(proxy: Proxy) -> Mapping[str, object]:
+    auth = {"proxy_user": proxy.user, "proxy_password": proxy.password} if proxy.user else {}
+    bypass = {"no_proxy": proxy.bypass} if proxy.bypass else {}
+    return {"proxy_host": proxy.host, "proxy_port": proxy.port, "proxy_scheme": proxy.scheme, **auth, **bypass}
+
+
+_JWT_DOT_COUNT = 2
+
+ConnectorOptions = Mapping[str, object]
+"""Keyword arguments for the connector."""
+
+
+async def authentication_options(settings: ConnectionSettings, timeout_seconds: float) -> ConnectorOptions:
+    """Return the connector's authentication arguments. Tokens that are not in the Secret are fetched or read now.
+
+    Raises:
+        LoginFailed: No token is available. LoginNotAttempted if no server was contacted.
+    """
+    credential = settings.credential
+    if isinstance(credential, KeyPair):
+        return {"authenticator": "SNOWFLAKE_JWT", "private_key": credential.private_key}
+    if isinstance(credential, Password):
+        return {"authenticator": "SNOWFLAKE", "password": credential.password}
+    if isinstance(credential, ProgrammaticAccessToken):
+        return {"authenticator": "PROGRAMMATIC_ACCESS_TOKEN", "token": credential.token}
+    if isinstance(credential, OAuthToken):
+        return _oauth_options(credential.token, settings)
+    if isinstance(credential, ClientCredentials):
+        return _oauth_options(await oauth.fetch_token(credential, settings, timeout_seconds), settings)
+    token = _read_token_file(credential.token_file)
+    return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
+
+
+def _oauth_options(token: str, settings: ConnectionSettings) -> ConnectorOptions:
+    role = {"role": sql.identifier(settings.role).text} if settings.role else {}
+    return {"authenticator": "OAUTH", "token": token, **role}
+
+
+def _read_token_file(file: Path) -> str:
+    try:
+        token = file.read_text(encoding="ascii", errors="replace").strip()
+    except OSError as error:
+        problem = f"can't be read: {error.strerror}"
+    else:
+        if token.count(".") == _JWT_DOT_COUNT:
+            return token
+        problem = "holds no JSON web token"
+    raise LoginNotAttempted(f"the workload identity token {file} {problem}", error_class=ErrorClass.TRANSIENT)
+
+
+# Stop the core from querying cloud metadata services. It reads this variable at import time.
+os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
+
+# The core logs every request, proxy variable and login response, which may include secrets. Relevant failures are
+# raised as exceptions anyway.
+logging.getLogger("snowflake.connector").setLevel(logging.CRITICAL)
+
+STATEMENT_TIMEOUT = timedelta(seconds=60)
+"""Default server-side time limit of a statement."""
+TIMEOUT_GRACE_SECONDS = 10
+"""Extra time before the client aborts a statement, so that the server-side timeout normally fires first."""
+LOGIN_TIMEOUT = timedelta(seconds=60)
+"""Default time limit of a login. A shorter one would hide the cause of a failure."""
+LOGOUT_TIMEOUT_SECONDS = 5
+"""Time limit of a logout, which is best effort."""
+
+_CONNECTION_LOST_NUMBERS = frozenset({250001, 250002})
+"""Driver error numbers for a lost connection. The server never sends them."""
+
+_LOGIN_ERRORS: Mapping[int, type[LoginFailed]] = {
+    390186: RoleNotGranted,
+    390189: RoleNotGranted,
+    390317: RoleNotGranted,
+    390420: LoginFailed,
+    390422: LoginFailed,
+    390913: LoginFailed,
+}
+"""Exception types for login errors that are not caused by the credential, by error number."""
+
+_DRIVER_MESSAGE = re.compile(
+    r"(?:Failed to login: )?(?:(?P<answered>Login error: )|HTTP request failed after retries: \w+ request\. )?"
+    r"(?P<cause>.*?)(?:, code: \d+)?",
+    re.DOTALL,
+)
+"""Matches the text that the driver wraps around the cause of an error."""
+_TLS_ERROR_FRAGMENTS = ("certificate", "TLS client creation failed", "fatal alert", "corrupt message")
+
+
+@dataclass(frozen=True, slots=True)
+class StatementResult:
+    """The result of one statement.
+
+    Attributes:
+        rows: Rows keyed by lowercase column name. Timestamps are timezone-aware UTC with millisecond precision.
+        query_id: ID in Snowflake's query history.
+    """
+
+    rows: tuple[Row, ...]
+    query_id: str | None
+
+
+class Connection:
+    """A logged-in connection. Multiple tasks may send statements concurrently.
+
+    Attributes:
+        lost: True once the session has ended. Nothing more can be sent.
+    """
+
+    def __init__(self, connection: aio.Connection, client_timeout: float, secrets: frozenset[str]) -> None:
+        self._connection = connection
+        self._client_timeout = client_timeout
+        self._secrets = secrets
+        self.lost = False
+
+    @classmethod
+    async def open(cls, settings: ConnectionSettings, query_tag: str, statement_timeout: timedelta) -> Self:
+        """Log in with a single attempt. Driver retries are disabled.
+
+        The warehouse and role are set later with USE, which takes exact names. Only role-scoped credentials set the
+        role at login.
+
+        Args:
+            query_tag: Default tag for statements.
+            statement_timeout: Time limit of a statement, in whole seconds.
+
+        Raises:
+            LoginFailed: The login failed. The subclass indicates the cause.
+        """
+        statement_seconds = int(statement_timeout.total_seconds())
+        managed_parameters: dict[str, object] = {
+            **FIXED_PARAMETERS,
+            TIMEOUT_PARAMETER: statement_seconds,
+            QUERY_TAG_PARAMETER: query_tag,
+        }
+        if settings.context.max_rows:
+            managed_parameters[ROW_LIMIT_PARAMETER] = settings.context.max_rows
+        login_seconds = int((settings.login_timeout or LOGIN_TIMEOUT).total_seconds())
+        auth_options = await authentication_options(settings, login_seconds)
+        secrets = frozenset({*redaction.collect_secrets(settings), str(auth_options.get("token", ""))} - {""})
+        with _ca_bundle_file(settings.ca_bundle) as ca_path:
+            try:
+                connection = await aio.connect(
+                    account=settings.account,
+                    host=settings.host,
+                    port=settings.port,
+                    protocol="https",
+                    user=settings.user or "",
+                    application="Freehold",
+                    session_parameters={**dict(settings.parameters), **managed_parameters},
+                    login_timeout=login_seconds,
+                    retry_max_attempts=1,
+                    client_store_temporary_credential=False,
+                    enable_server_session_keep_alive_auto_detection=False,  # Warns on each connect if unset.
+                    custom_root_store_path=ca_path,
+                    **proxy_options(settings),
+                    **auth_options,
+                )
+            except errors.Error as error:
+                raise _login_error(error, settings, secrets) from None
+        # The driver would check telemetry with its core on every call, a third of our cost per statement.
+        connection.telemetry_enabled = False
+        return cls(connection, statement_seconds + TIMEOUT_GRACE_SECONDS, secrets)
+
+    async def execute(
+        self, statement: Sql, query_tag: str | None = None, timeout: timedelta | None = None
+    ) -> StatementResult:
+        """Send one statement and fetch all rows.
+
+        Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
+
+        Args:
+            query_tag: Overrides the connection's tag.
+            timeout: Overrides the connection's statement timeout, in whole seconds.
+
+        Raises:
+            OutcomeUnknown: There was no response, or it does not show whether the statement ran.
+            SnowflakeError: The server rejected the statement.
+        """
+        parameters: dict[str, object] = {} if query_tag is None else {QUERY_TAG_PARAMETER: query_tag}
+        client_timeout = self._client_timeout
+        if timeout is not None:
+            seconds = int(timeout.total_seconds())
+            parameters[TIMEOUT_PARAMETER], client_timeout = seconds, seconds + TIMEOUT_GRACE_SECONDS
+        cursor = self._connection.cursor()
+        try:
+            async with asyncio.timeout(client_timeout):
+                await cursor.execute(statement.text, _statement_params=parameters or None)
+                names = [column.name.lower() for column in cursor.description or ()]
+                rows = await cursor.fetchall()
+        except TimeoutError:
+            raise OutcomeUnknown(
+                f"no answer within {client_timeout:g} seconds, the statement was aborted",
+                error_class=ErrorClass.TRANSIENT,
+            ) from None
+        except errors.Error as error:
+            self.lost = self.lost or _is_connection_lost(error)
+            raise _statement_error(error, statement, self._secrets) from None
+        finally:
+            # The driver accumulates all errors until the connection is closed.
+            del self._connection.messages[:]
+            cursor.close()
+        return StatementResult(tuple(_convert_row(names, values) for values in rows), cursor.sfqid)
+
+    async def close(self) -> None:
+        """Log out, ignoring failures. The server eventually ends an abandoned session."""
+        with contextlib.suppress(errors.Error, TimeoutError):
+            async with asyncio.timeout(LOGOUT_TIMEOUT_SECONDS):
+                await self._connection.close(retry=False)
+
+
+@contextlib.contextmanager
+def _ca_bundle_file(pem: str | None) -> Iterator[str | None]:
+    """Write the CA bundle to a private temporary file. The driver reads it only during login."""
+    if pem is None:
+        yield None
+        return
+    with tempfile.TemporaryDirectory(prefix="freehold-") as folder:
+        path = Path(folder, "ca.pem")
+        path.write_text(pem)
+        yield str(path)
+
+
+def _convert_row(names: list[str], values: tuple[Any, ...]) -> Row:
+    return {name: _convert_value(value) for name, value in zip(names, values, strict=True)}
+
+
+def _convert_value(value: object) -> object:
+    """Convert timestamps to UTC and truncate them to milliseconds, so they are comparable with created_on."""
+    if isinstance(value, datetime):
+        aware = value if value.tzinfo else value.replace(tzinfo=UTC)
+        return aware.astimezone(UTC).replace(microsecond=aware.microsecond // 1000 * 1000)
+    return value
+
+
+def _is_connection_lost(error: errors.Error) -> bool:
+    return _is_session_error(error) or error.errno in _CONNECTION_LOST_NUMBERS
+
+
+def _is_session_error(error: errors.Error) -> bool:
+    # The driver raises ReauthenticationRequest for 390112 and may not preserve the number.
+    return isinstance(error, errors.ReauthenticationRequest) or classify(error.errno) is ErrorClass.SESSION
+
+
+def _unwrap_message(error: errors.Error) -> str:
+    match = _DRIVER_MESSAGE.fullmatch(error.raw_msg)
+    return match["cause"] if match else error.raw_msg
+
+
+def _is_login_rejection(error: errors.Error) -> bool:
+    """Return True if the server responded to the login with an error, whether or not its number is known."""
+    match = _DRIVER_MESSAGE.fullmatch(error.raw_msg)
+    return bool(match and match["answered"]) or _is_session_error(error)
+
+
+def _statement_error(error: errors.Error, statement: Sql, secrets: frozenset[str]) -> SnowflakeError:
+    """Translate a driver error for a statement.
+
+    Only ProgrammingError and IntegrityError carry server error numbers. Other types use the driver's own codes.
+    """
+    cause = statement.redact(redaction.redact_secrets(_unwrap_message(error), secrets))
+    if _is_session_error(error):
+        return SnowflakeError(cause, number=error.errno, sqlstate=error.sqlstate, error_class=ErrorClass.SESSION)
+    if not isinstance(error, errors.ProgrammingError | errors.IntegrityError):
+        return OutcomeUnknown(cause, query_id=error.sfqid, error_class=ErrorClass.TRANSIENT)
+    error_type = OutcomeUnknown if error.errno in OUTCOME_UNKNOWN_NUMBERS else SnowflakeError
+    return error_type(cause, number=error.errno, sqlstate=error.sqlstate, query_id=error.sfqid)
+
+
+def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: frozenset[str]) -> LoginFailed:
+    """Translate a driver error for a login, with a hint about what to check."""
+    cause = redaction.redact_secrets(_unwrap_message(error), secrets)
+    if _is_login_rejection(error):
+        return _login_rejection_error(error, cause, settings)
+    address = f"{settings.host}:{settings.port}"
+    if any(text in cause for text in _TLS_ERROR_FRAGMENTS):
+        return TlsFailed(
+            f"TLS with {address} failed: {cause}. If the host's certificate comes from a private authority, put its root "
+            "into spec.caBundle",
+            error_class=ErrorClass.TRANSIENT,
+        )
+    return Unreachable(
+        f"no log-in to {address}: {cause}. Check spec.account or spec.host, name resolution, and whether this cluster "
+        "may reach that address",
+        error_class=ErrorClass.TRANSIENT,
+    )
+
+
+def _login_rejection_error(error: errors.Error, cause: str, settings: ConnectionSettings) -> LoginFailed:
+    """Translate a rejected login. Unknown errors count as bad credentials, because retrying could lock the user."""
+    credential = settings.credential
+    fingerprint = f" (fingerprint {credential.fingerprint})" if isinstance(credential, KeyPair) else ""
+    # Ignore SQLSTATE, which the driver generates for logins.
+    error_class = classify(error.errno, message=cause)
+    if error_class is ErrorClass.SESSION:
+        # The token has expired. There is no session to reopen yet.
+        error_class = ErrorClass.AUTHENTICATION
+    bad_credentials = error_class in (ErrorClass.AUTHENTICATION, ErrorClass.UNKNOWN)
+    error_type = _LOGIN_ERRORS.get(error.errno, CredentialsRefused if bad_credentials else LoginFailed)
+    user_suffix = f" of user {settings.user}" if settings.user else ""
+    return error_type(
+        f"Snowflake refused the log-in{user_suffix} to account {settings.account} with "
+        f"{credential.source}{fingerprint}: {cause}",
+        number=error.errno,
+        error_class=error_class,
+    )

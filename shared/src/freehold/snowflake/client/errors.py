@@ -1,0 +1,215 @@
+"""Exceptions of the Snowflake client, and the error classes that determine how callers handle them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from freehold.base import sql
+from freehold.snowflake.client.error_codes import ErrorClass, classify, find_known_error
+
+OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, 630})
+"""Errors after which the statement may still have run: internal error, canceled and timed out."""
+
+_AMBIGUOUS_CLASSES = frozenset({ErrorClass.TRANSIENT, ErrorClass.SESSION})
+"""Error classes that do not show whether a write took effect."""
+
+_COMPILATION_ERROR_PREFIX = "SQL compilation error"
+"""Message prefix of a statement that was rejected before it ran."""
+
+_STATEMENT_NOT_FOUND = 709
+"""The server has no record of the statement whose result was requested."""
+
+NOT_VISIBLE_NUMBERS = frozenset({2003, 2043, 3001})
+"""Errors for an object that the role may not inspect (003001) or cannot distinguish from a missing one."""
+
+NAME_TAKEN_NUMBERS = frozenset({2002, 3041})
+"""CREATE errors for a name that is taken by a visible (2002) or invisible (3041) object."""
+
+NOT_GRANTED_NUMBERS = frozenset({3011, 3102})
+"""GRANT errors for a role that may not grant some (3011) or any (3102) of the privileges."""
+
+_MISSING_PRIVILEGE = re.compile(
+    r'Your primary role (?P<role>"[^"]+"|\S+)(?: or one of your secondary roles)? must have '
+    r"(?P<privilege>[A-Z][A-Z ]*[A-Z])(?: or any other privilege)? granted on "
+    r"(?P<kind>[A-Z][A-Z ]*[A-Z])(?: (?P<name>.+?))?\.?(?:\n|$)"
+)
+"""Matches the hint about a missing privilege that the server appends to some errors."""
+
+
+def suggest_remedy(number: int | None, message: str = "") -> str:
+    """Return a suggested fix for an error, or an empty string if its message is sufficient."""
+    if hint := _MISSING_PRIVILEGE.search(message):
+        role, kind, name = hint["role"], hint["kind"], hint["name"]
+        securable = kind if kind == "ACCOUNT" or not name else f"{kind} {name}"
+        grantee = role if role.startswith('"') else sql.identifier(role)
+        prefix = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
+        return f"{prefix} GRANT {hint['privilege']} ON {securable} TO ROLE {grantee}."
+    known = find_known_error(number, message)
+    return known[1].remedy if known else ""
+
+
+_FAILURE_ID = re.compile(r"\s*\[([0-9a-f-]{36})\]")
+"""Matches the ID of a failed login in a server message."""
+
+_INCIDENT_ID = re.compile(r"[\s;,]*\bincident \d+")
+"""Matches the incident ID of an internal error in a server message."""
+
+
+class SnowflakeError(Exception):
+    """A statement or login failed. `str()` omits IDs that vary between occurrences. They are in `trace`.
+
+    Attributes:
+        number: Snowflake error number. None if the error did not come from the server.
+        message: Error message with secrets redacted.
+        query_id: ID in Snowflake's query history.
+        remedy: Suggested fix, or empty if the message is sufficient. Callers may replace it with a better one.
+    """
+
+    def __init__(
+        self,
+        message: str,
+        *,
+        number: int | None = None,
+        sqlstate: str | None = None,
+        query_id: str | None = None,
+        error_class: ErrorClass | None = None,
+    ) -> None:
+        super().__init__(message)
+        self.message = message
+        self.number = number
+        self.sqlstate = sqlstate
+        self.query_id = query_id
+        self.error_class = error_class or classify(number, sqlstate, message)
+        self.remedy = suggest_remedy(number, message)
+
+    @property
+    def outcome_known(self) -> bool:
+        """True if the statement definitely changed nothing."""
+        if self.error_class is ErrorClass.UNKNOWN:
+            return self.message.startswith(_COMPILATION_ERROR_PREFIX)
+        return self.error_class not in _AMBIGUOUS_CLASSES and self.number != _STATEMENT_NOT_FOUND
+
+    @property
+    def trace(self) -> str:
+        """IDs that locate this failure in Snowflake. For Events and logs only, since conditions must be stable."""
+        if failure := _FAILURE_ID.search(self.message):
+            return f"an administrator gets the true cause by SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('{failure[1]}')"
+        incident = _INCIDENT_ID.search(self.message)
+        ids = (f"query {self.query_id}" if self.query_id else "", incident[0].strip(" ;,") if incident else "")
+        return ", ".join(filter(None, ids))
+
+    def redact_message(self, redact: Callable[[str], str]) -> None:
+        """Remove sensitive text from the message, in place."""
+        self.message = redact(self.message)
+        self.args = (self.message,)
+
+    def __str__(self) -> str:
+        state = f" ({self.sqlstate})" if self.sqlstate else ""
+        number = "" if self.number is None else f"{self.number:06d}{state}: "
+        # Collapse the newline that Snowflake puts after a prefix such as "SQL compilation error:".
+        text = " ".join(_INCIDENT_ID.sub("", _FAILURE_ID.sub("", self.message)).split())
+        return f"{number}{text.removesuffix('.')}. {self.remedy}" if self.remedy else f"{number}{text}"
+
+
+class OutcomeUnknown(SnowflakeError):
+    """The statement may or may not have run. Observe the object before retrying."""
+
+    @property
+    def outcome_known(self) -> bool:
+        return False
+
+
+class TruncatedResult(SnowflakeError):
+    """SHOW reached its row limit, so a missing row does not prove absence."""
+
+
+class LoginFailed(SnowflakeError):
+    """No session could be opened, and no statement was sent. `reason` is the condition reason to report."""
+
+    reason = "PingFailed"
+
+    @property
+    def outcome_known(self) -> bool:
+        return True
+
+
+class CredentialsRefused(LoginFailed):
+    """The server rejected the user or the credential. Do not retry until one of them changes."""
+
+    reason = "CredentialsError"
+
+    def __str__(self) -> str:
+        message = super().__str__().removesuffix(".")
+        return f"{message}. Nobody tries it again before the Secret or the ProviderConfig changes, or for half an hour"
+
+
+class RoleNotGranted(LoginFailed):
+    """The session's role does not exist or is not granted to the user."""
+
+    reason = "InvalidConfig"
+
+
+class LoginNotAttempted(LoginFailed):
+    """The login was not sent, so the failure says nothing about the health of the service."""
+
+
+class Unreachable(LoginFailed):
+    """The host cannot be resolved or reached, or it timed out."""
+
+
+class TlsFailed(LoginFailed):
+    """The server certificate is not trusted, or the TLS handshake failed."""
+
+
+class AccountChanged(LoginFailed):
+    """The login reached a different account than the one previously verified."""
+
+    reason = "AccountChanged"
+
+
+class CircuitOpen(LoginFailed):
+    """The circuit breaker is open after consecutive connection or service failures.
+
+    Attributes:
+        retry_in: Suggested delay before a retry, in seconds. The breaker may close earlier.
+    """
+
+    reason = "CircuitOpen"
+
+    def __init__(self, message: str, *, retry_in: float = 0.0) -> None:
+        super().__init__(message, error_class=ErrorClass.TRANSIENT)
+        self.retry_in = retry_in
+
+
+class ConfigurationError(Exception):
+    """The ProviderConfig or its Secret is unusable, and nothing was sent.
+
+    The message names the field or Secret key, the problem and the fix. `reason` is the condition reason to report.
+    """
+
+    reason = "InvalidConfig"
+
+
+class SecretNotFound(ConfigurationError):
+    """The Secret or the key is missing, or the value is empty."""
+
+    reason = "SecretNotFound"
+
+
+class NotSupported(ConfigurationError):
+    """This release or installation does not support the authentication method."""
+
+    reason = "NotSupported"
+
+
+class HostNotAllowed(ConfigurationError):
+    """The installation does not allow connections to this host."""
+
+    reason = "HostNotAllowed"
+
+
+class WorkloadIdentityNotAllowed(ConfigurationError):
+    """The installation does not allow this namespace to use Freehold's workload identity."""
+
+    reason = "WorkloadIdentityNotAllowed"

@@ -1,0 +1,149 @@
+"""The single path on which statements are tagged and sent to Snowflake.
+
+Each statement goes through these steps:
+
+1. Open a session if there is none, taking a rate limit token for each setup statement. This comes first, or all tasks
+   that wait for the session would already hold tokens and send at once.
+2. Take a rate limit token. The wait can be long, so it precedes the checks that must be current. No token is taken
+   while the circuit breaker is open.
+3. Pass the circuit breaker, which also covers logins and records their outcome.
+4. Get the session again, since it may have ended in the meantime.
+5. Check the fence of the process and the caller's precondition, immediately before sending.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Protocol
+
+from freehold.base.backoff import Backoff
+from freehold.base.sql import Sql
+from freehold.snowflake.client import metrics
+from freehold.snowflake.client.circuit_breaker import CircuitBreakers
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.client.session import SessionPool
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql.query_tag import QueryTag
+
+MAX_READ_ATTEMPTS = 3
+READ_BACKOFF = Backoff(initial=0.4, maximum=2.0)
+READ_RETRY_WINDOW_SECONDS = 5.0
+"""A read that fails after more than this time is not retried, because the caller has waited long enough."""
+
+
+class StatementLimiter(Protocol):
+    """Limits the rate of statements."""
+
+    async def take(self, settings: ConnectionSettings) -> None:
+        """Wait until one more statement may be sent with these settings."""
+
+
+class NoopLimiter:
+    """A limiter that never waits, for low-volume clients such as the CLI."""
+
+    async def take(self, settings: ConnectionSettings) -> None:
+        """Return immediately."""
+
+
+class Executor:
+    """Sends statements through the session pool, the rate limiter and the circuit breakers."""
+
+    def __init__(
+        self,
+        pool: SessionPool,
+        installation: str,
+        *,
+        breakers: CircuitBreakers,
+        rate_limiter: StatementLimiter,
+        fence: Callable[[], None] = lambda: None,
+        clock: Callable[[], float] = time.monotonic,
+        backoff: Backoff = READ_BACKOFF,
+    ) -> None:
+        """Initialize the executor.
+
+        Args:
+            installation: Installation ID, included in every query tag.
+            fence: Raises if this process must not send statements.
+            clock: Returns monotonic seconds.
+            backoff: Delays between the attempts of a read.
+        """
+        self._pool = pool
+        self._installation = installation
+        self._breakers = breakers
+        self._rate_limiter = rate_limiter
+        self._fence = fence
+        self._clock = clock
+        self._backoff = backoff
+
+    async def send(
+        self,
+        settings: ConnectionSettings,
+        statement: Sql,
+        tag: QueryTag | None,
+        *,
+        timeout: timedelta | None = None,
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
+        """Send a statement exactly once. Only the caller knows whether a retry is safe.
+
+        Args:
+            tag: The resource behind the statement. None uses the session's tag.
+            timeout: Overrides the session's statement timeout.
+            precondition: Raises to prevent sending.
+
+        Raises:
+            LoginFailed: The statement was not sent. With CircuitOpen, no login was attempted either.
+            OutcomeUnknown: The statement may have run.
+            SnowflakeError: The server rejected the statement.
+        """
+        breaker = self._breakers.get(settings)
+        breaker.check()
+        if not self._pool.is_open(settings):
+            with breaker.attempt():
+                async with self._pool.session(settings):
+                    pass
+        with metrics.RATE_LIMIT_WAIT.time():
+            await self._rate_limiter.take(settings)
+        with breaker.attempt():
+            async with self._pool.session(settings) as session:
+                self._fence()
+                precondition()
+                tag_text = tag.render(self._installation, settings.query_tag) if tag else None
+                with metrics.track_statement(statement, tag):
+                    return await session.connection.execute(statement, tag_text, timeout)
+
+    async def read(self, settings: ConnectionSettings, query: Sql, tag: QueryTag | None) -> tuple[Row, ...]:
+        """Return the rows of a read-only statement, retrying short-lived failures.
+
+        Raises:
+            CircuitOpen: The breaker is open, possibly because of this failure.
+            SnowflakeError: See `send`.
+        """
+        started, failures = self._clock(), 0
+        while True:
+            try:
+                return (await self.send(settings, query, tag)).rows
+            except SnowflakeError as error:
+                failures += 1
+                delay = self._retry_delay(error, failures, self._clock() - started)
+                if delay is None:
+                    # If this failure opened the breaker, raise the same CircuitOpen that other callers get.
+                    self._breakers.get(settings).check()
+                    raise
+            await asyncio.sleep(delay)
+
+    def _retry_delay(self, error: SnowflakeError, failures: int, elapsed: float) -> float | None:
+        """Return the seconds to wait before retrying a read, or None if it should not be retried here."""
+        if failures == MAX_READ_ATTEMPTS or isinstance(error, LoginFailed):
+            return None
+        if error.error_class is ErrorClass.SESSION:
+            # The session may have expired during the rate limit wait. The retry opens a new one.
+            return 0.0
+        retryable = error.error_class is ErrorClass.TRANSIENT and elapsed <= READ_RETRY_WINDOW_SECONDS
+        return self._backoff.delay(failures) if retryable else None

@@ -1,0 +1,110 @@
+from __future__ import annotations
+
+import re
+import ssl
+from collections.abc import Mapping
+from typing import Any
+from urllib.parse import quote_plus, urlsplit
+
+import aiohttp
+import orjson
+
+from freehold.base import redaction
+from freehold.snowflake.client.credentials import ClientCredentials
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import CredentialsRefused, LoginFailed, RoleNotGranted, TlsFailed, Unreachable
+from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+
+_OAUTH_ERROR_CODE = re.compile(r"[a-z_]{1,64}")
+"""Format of the error codes in RFC 6749, 5.2. The rest of a response could contain anything and is never shown."""
+_HTTP_TOO_MANY_REQUESTS = 429
+
+
+async def fetch_token(credential: ClientCredentials, settings: ConnectionSettings, timeout_seconds: float) -> str:
+    """Request an access token with the `client_credentials` grant (RFC 6749, 4.4). Does not retry.
+
+    The connector could do this, but it would follow redirects to hosts that are not allowed and bypass the proxy.
+
+    Raises:
+        LoginFailed: No token was issued. CredentialsRefused means that a retry is useless until something changes.
+    """
+    form = {"grant_type": "client_credentials"}
+    if scope := credential.scope or (f"session:role:{settings.role}" if settings.role else None):
+        form["scope"] = scope
+    # RFC 6749, 2.3.1: both values are URL-encoded before they are joined.
+    user, password = quote_plus(credential.client_id), quote_plus(credential.client_secret)
+    try:
+        async with (
+            aiohttp.ClientSession(
+                timeout=aiohttp.ClientTimeout(timeout_seconds), trust_env=settings.proxy is None
+            ) as http,
+            http.post(
+                credential.token_url,
+                data=form,
+                headers={"Accept": "application/json", "Authorization": aiohttp.encode_basic_auth(user, password)},
+                allow_redirects=False,
+                ssl=ssl.create_default_context(cadata=settings.ca_bundle),
+                **_proxy_arguments(settings.proxy, credential.token_url),
+            ) as response,
+        ):
+            return _parse_token_response(response.status, await response.read(), credential)
+    except aiohttp.ClientSSLError as error:
+        raise TlsFailed(
+            f"TLS with the token endpoint {credential.token_url} failed: {_describe_http_error(error, settings)}. If its certificate "
+            "comes from a private authority, put its root into spec.caBundle",
+            error_class=ErrorClass.TRANSIENT,
+        ) from None
+    except (aiohttp.ClientError, UnicodeError, TimeoutError) as error:  # UnicodeError: a host like "a..example.com"
+        raise Unreachable(
+            f"no answer from the token endpoint {credential.token_url}: "
+            f"{_describe_http_error(error, settings) or 'it took too long'}. Check spec.oauth.tokenRequestURL, spec.proxy, and "
+            "whether this cluster may reach that address",
+            error_class=ErrorClass.TRANSIENT,
+        ) from None
+
+
+def _describe_http_error(error: Exception, settings: ConnectionSettings) -> str:
+    """Return a stable, redacted description. aiohttp's own message contains a memory address that varies."""
+    if isinstance(error, aiohttp.ClientResponseError):
+        return f"the proxy answered with HTTP status {error.status}"
+    return redaction.redact_secrets(str(error.__cause__ or error), frozenset(redaction.collect_secrets(settings)))
+
+
+def _proxy_arguments(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
+    """Return the proxy arguments for aiohttp."""
+    if proxy is None or proxy.bypasses(urlsplit(url).hostname or ""):
+        return {}
+    address = f"{proxy.scheme}://{proxy.host}:{proxy.port}"
+    if not proxy.user:
+        return {"proxy": address}
+    authorization = aiohttp.encode_basic_auth(proxy.user, proxy.password)
+    return {"proxy": address, "proxy_headers": {"Proxy-Authorization": authorization}}
+
+
+def _parse_token_response(status: int, body: bytes, credential: ClientCredentials) -> str:
+    """Return the access token from a response, or raise LoginFailed."""
+    endpoint = f"the token endpoint {credential.token_url}"
+    if status >= 500 or status == _HTTP_TOO_MANY_REQUESTS:
+        raise LoginFailed(f"{endpoint} answered with HTTP status {status}", error_class=ErrorClass.TRANSIENT)
+    try:
+        payload = orjson.loads(body)
+    except orjson.JSONDecodeError:
+        payload = None
+    payload = payload if isinstance(payload, dict) else {}
+    token = payload.get("access_token")
+    if status == 200 and isinstance(token, str) and token:
+        return token
+    code = payload.get("error")
+    code_suffix = f" ({code})" if isinstance(code, str) and _OAUTH_ERROR_CODE.fullmatch(code) else ""
+    remedy = "correct spec.oauth, or the client secret"
+    if 300 <= status < 400:
+        remedy = "redirects aren't followed: write the URL that it leads to into spec.oauth.tokenRequestURL"
+    elif status == 200:
+        remedy = "there is no access_token in the answer: correct spec.oauth.tokenRequestURL"
+    # A rejected scope affects only the role it names. Other roles may still work.
+    error_type = RoleNotGranted if code == "invalid_scope" else CredentialsRefused
+    raise error_type(
+        f"{endpoint} gave no token to client {credential.client_id} with {credential.source}: HTTP status {status}{code_suffix}; "
+        f"{remedy}",
+        error_class=ErrorClass.AUTHENTICATION,
+    )

@@ -1,0 +1,318 @@
+"""Limit the statements per second that a process and the whole installation send to an account.
+
+Each statement takes a token from two buckets at once: the per-process limit for the account, and this process's share
+of the account-wide limit. Waiters are served by priority, round-robin between tenants, and periodically by age. A
+canceled waiter consumes no tokens.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import dataclass
+
+from freehold.base import context
+from freehold.snowflake.client import metrics
+from freehold.snowflake.client.rate_shares import FULL_SHARE, SURGE_FACTOR, UNLISTED_ACCOUNT
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.provider.config import (
+    DEFAULT_ACCOUNT_RATE_LIMIT,
+    DEFAULT_CONTROLLER_RATE_LIMIT,
+    RateLimit,
+    RateLimitSettings,
+)
+
+_DEMAND_HEADROOM = 1.25
+"""Demand is the measured rate times this factor, which leaves room for growth."""
+
+_SERVE_OLDEST_EVERY = 4
+"""Every nth token goes to the oldest waiter regardless of priority, which prevents starvation."""
+
+_MIN_MEASUREMENT_SECONDS = 1.0
+"""Minimum interval over which demand is measured."""
+
+_SMOOTHING_SECONDS = 15.0
+"""Interval over which the measured rate is smoothed. Each change of shares wastes capacity until a renewal."""
+
+_SMOOTHING_BAND = 0.1
+"""Only rate changes up to this fraction of the account limit are smoothed. Larger ones take effect at once."""
+
+_DEMAND_PER_WAITER = 4
+"""Demand in statements per second for each waiter on the account limit, and for each delayed statement per second.
+
+A large backlog requests the whole limit immediately, and steady load reaches its rate within one or two renewals. A
+short burst takes little from other replicas.
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class RateLimits:
+    """The rate limits of an account.
+
+    Attributes:
+        per_controller: Limit for this process.
+        per_account: Limit for the whole installation.
+    """
+
+    per_controller: RateLimit = DEFAULT_CONTROLLER_RATE_LIMIT
+    per_account: RateLimit = DEFAULT_ACCOUNT_RATE_LIMIT
+
+
+DEFAULT_RATE_LIMITS = RateLimits()
+"""Used if neither the installation nor a ProviderConfig sets limits."""
+
+
+def strictest_limits(
+    configured: Iterable[RateLimitSettings | None], default: RateLimits = DEFAULT_RATE_LIMITS
+) -> RateLimits:
+    """Return the lowest rate and burst that the ProviderConfigs of an account set, falling back to `default`."""
+    explicit = [each for each in configured if each is not None]
+    return RateLimits(
+        _strictest_bucket(
+            [each.per_controller for each in explicit if each.per_controller] or [default.per_controller]
+        ),
+        _strictest_bucket([each.per_account for each in explicit if each.per_account] or [default.per_account]),
+    )
+
+
+def _strictest_bucket(buckets: list[RateLimit]) -> RateLimit:
+    return RateLimit(rate=min(each.rate for each in buckets), burst=min(each.burst for each in buckets))
+
+
+class TokenBucket:
+    """A token bucket with an adjustable rate and burst. All `now` arguments are monotonic seconds."""
+
+    def __init__(self, tokens: float, now: float) -> None:
+        """Start with `tokens`, capped by the burst of the first `resize`."""
+        self._tokens = tokens
+        self._updated_at = now
+        self._rate = 0.0
+        self._burst = tokens
+
+    def resize(self, rate: float, burst: float, now: float) -> None:
+        """Change the rate (tokens per second) and burst. Adds no tokens, since their previous owner may have used them."""
+        self._tokens, self._updated_at = self._available(now), now
+        self._rate, self._burst = rate, burst
+
+    def delay(self, now: float) -> float:
+        """Return the seconds until a token is available, or infinity if none will be."""
+        deficit = 1.0 - self._available(now)
+        if deficit <= 0:
+            return 0.0
+        return deficit / self._rate if self._rate else math.inf
+
+    def take(self, now: float) -> None:
+        """Consume a token. The caller must have checked that one is available."""
+        self._tokens, self._updated_at = self._available(now) - 1.0, now
+
+    def _available(self, now: float) -> float:
+        return min(self._burst, self._tokens + (now - self._updated_at) * self._rate)
+
+
+class _Waiter:
+    """A task that waits for a token.
+
+    Attributes:
+        priority: Priority of the task. It can rise if other tasks start waiting for this one.
+        wakeup: Set when the task should check again whether it can proceed.
+    """
+
+    def __init__(self) -> None:
+        self.priority = context.current_priority()
+        self.wakeup = asyncio.Event()
+
+
+class _AccountLimiter:
+    """The token buckets and waiters of one account.
+
+    Attributes:
+        last_demand: The latest result of `demand`, or a higher value to report immediately.
+    """
+
+    def __init__(
+        self,
+        limits: RateLimits,
+        share: int,
+        equal_share: int,
+        clock: Callable[[], float],
+        on_shortage: Callable[[], None],
+    ) -> None:
+        self._on_shortage = on_shortage
+        self._clock = clock
+        self._limits = limits
+        # A dict is ordered like a list and removes any waiter in constant time.
+        self._waiting: dict[_Waiter, None] = {}
+        # The shared bucket starts empty, because a previous process may just have used its tokens.
+        self._process_bucket, self._shared_bucket = (
+            TokenBucket(limits.per_controller.burst, clock()),
+            TokenBucket(0, clock()),
+        )
+        self._measured_at = clock()
+        self._served = 0
+        self._last_served_by_tenant: dict[str, int] = {}
+        self._sent = 0
+        self._smoothed_rate = 0.0
+        self._delayed = 0
+        self._starved = False
+        self.last_demand = 0
+        self.resize(limits, share, equal_share)
+
+    def resize(self, limits: RateLimits, share: int, equal_share: int) -> None:
+        """Apply new limits, a new share of the account limit, or a new equal share."""
+        per_process, account, now = limits.per_controller, limits.per_account, self._clock()
+        self._limits, self._share = limits, share
+        self._process_bucket.resize(per_process.rate, per_process.burst, now)
+        # Half of the burst is divided equally. Otherwise a low-volume replica would wait for each of a few consecutive
+        # statements and request a rate it cannot use. Any nonzero share allows a burst of one.
+        burst = max(account.burst * (share + equal_share) / (2 * FULL_SHARE), 1.0)
+        self._shared_bucket.resize(account.rate * share / FULL_SHARE, burst if share else 0.0, now)
+        self._wake_next()
+
+    async def take(self) -> None:
+        """Wait until this task is next, then take a token from both buckets."""
+        waiter = _Waiter()
+        self._waiting[waiter] = None
+        try:
+            while delay := self._delay_for(waiter):
+                waiter.wakeup.clear()
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(delay if math.isfinite(delay) else None):
+                        await waiter.wakeup.wait()
+            now = self._clock()
+            self._process_bucket.take(now)
+            self._shared_bucket.take(now)
+            self._sent += 1
+            self._delayed, self._starved = self._delayed + self._starved, False
+            self._served += 1
+            self._last_served_by_tenant[waiter.priority.tenant] = self._served
+        finally:
+            del self._waiting[waiter]
+            if not self._waiting:
+                self._last_served_by_tenant.clear()
+            self._wake_next()
+
+    def demand(self) -> int:
+        """Return the recent demand as a share of the account limit. Delayed statements increase it."""
+        elapsed = self._clock() - self._measured_at
+        if elapsed >= _MIN_MEASUREMENT_SECONDS:
+            delayed = self._delayed / elapsed + (len(self._waiting) if self._is_starved() else 0)
+            sent, band = self._sent / elapsed, _SMOOTHING_BAND * self._limits.per_account.rate
+            smoothed = self._smoothed_rate + (sent - self._smoothed_rate) * min(elapsed / _SMOOTHING_SECONDS, 1.0)
+            self._smoothed_rate = min(max(smoothed, sent - band), sent + band)
+            self.last_demand = self._rate_to_share(
+                max(self._smoothed_rate * _DEMAND_HEADROOM, delayed * _DEMAND_PER_WAITER)
+            )
+            self._sent, self._delayed, self._measured_at = 0, 0, self._clock()
+        return self.last_demand
+
+    def _rate_to_share(self, rate: float) -> int:
+        """Convert statements per second to a share of the account limit."""
+        return min(FULL_SHARE, round(rate / self._limits.per_account.rate * FULL_SHARE))
+
+    def _next_waiter(self) -> _Waiter | None:
+        """Return the waiter to serve next, or None."""
+        oldest = next(iter(self._waiting), None)
+        if self._served % _SERVE_OLDEST_EVERY == 0:
+            return oldest
+        return min(self._waiting, key=self._sort_key, default=None)
+
+    def _sort_key(self, waiter: _Waiter) -> tuple[float, int]:
+        return waiter.priority.rank, self._last_served_by_tenant.get(waiter.priority.tenant, 0)
+
+    def _wake_next(self) -> None:
+        if first := self._next_waiter():
+            first.wakeup.set()
+
+    def _delay_for(self, waiter: _Waiter) -> float:
+        """Return the seconds until the waiter can proceed, or infinity if it is not next."""
+        if self._next_waiter() is waiter:
+            return self._token_delay()
+        # Wake the next waiter, which may have moved ahead because its priority rose.
+        self._wake_next()
+        return math.inf
+
+    def _token_delay(self) -> float:
+        now = self._clock()
+        if self._is_starved():
+            self._starved, needed = True, self._rate_to_share(len(self._waiting) * _DEMAND_PER_WAITER)
+            if needed >= SURGE_FACTOR * max(self.last_demand, self._share):
+                self.last_demand = needed
+                self._on_shortage()
+        return max(self._process_bucket.delay(now), self._shared_bucket.delay(now))
+
+    def _is_starved(self) -> bool:
+        """Return True if the account-wide share is the bottleneck, not the per-process limit."""
+        now = self._clock()
+        return self._shared_bucket.delay(now) > self._process_bucket.delay(now)
+
+
+class RateLimiter:
+    """Rate limits statements per account.
+
+    Attributes:
+        share: Returns this process's share of the limit, given an account key.
+    """
+
+    def __init__(
+        self,
+        share: Callable[[str], int] = lambda _: FULL_SHARE,
+        *,
+        on_shortage: Callable[[], None] = lambda: None,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        """Initialize the limiter.
+
+        Args:
+            share: See the attribute. Call `resize` whenever its results change.
+            on_shortage: Called when a share is far too small. `demands` then reports the higher demand.
+            clock: Returns monotonic seconds.
+        """
+        self.share = share
+        self._on_shortage = on_shortage
+        self._clock = clock
+        self._limits: dict[str, RateLimits] = {}
+        self._accounts: dict[str, _AccountLimiter] = {}
+        metrics.RATE_LIMIT_DEMAND.set_callback(
+            lambda: [((key,), limiter.last_demand / FULL_SHARE) for key, limiter in self._accounts.items()]
+        )
+        metrics.RATE_LIMIT_SHARE.set_callback(
+            lambda: [((key,), self.share(key) / FULL_SHARE) for key in self._accounts]
+        )
+
+    async def take(self, settings: ConnectionSettings) -> None:
+        """Wait until one more statement may be sent. The statements that first verify an account are not limited."""
+        if account := settings.account_key:
+            if account not in self._accounts:
+                self._accounts[account] = _AccountLimiter(
+                    *self._limits_and_shares(account), self._clock, self._on_shortage
+                )
+            await self._accounts[account].take()
+
+    def limits(self, account: str) -> RateLimits:
+        """Return the limits of an account."""
+        return self._limits.get(account, RateLimits())
+
+    def set_limits(self, account: str, limits: RateLimits | None) -> None:
+        """Set the limits of an account. Pass None when its last ProviderConfig is deleted."""
+        if limits is None:
+            self._limits.pop(account, None)
+            self._accounts.pop(account, None)
+            return
+        self._limits[account] = limits
+        if limiter := self._accounts.get(account):
+            limiter.resize(*self._limits_and_shares(account))
+
+    def resize(self) -> None:
+        """Apply the current shares to all accounts."""
+        for account, limiter in self._accounts.items():
+            limiter.resize(*self._limits_and_shares(account))
+
+    def _limits_and_shares(self, account: str) -> tuple[RateLimits, int, int]:
+        return self.limits(account), self.share(account), self.share(UNLISTED_ACCOUNT)
+
+    def demands(self) -> dict[str, int]:
+        """Return the demand of this process by account key, as input for `build_report`."""
+        return {account: limiter.demand() for account, limiter in self._accounts.items()}

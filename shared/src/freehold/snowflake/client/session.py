@@ -1,0 +1,350 @@
+"""Snowflake sessions that are restricted to a single role, and the pool that shares them."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import time
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Self
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.client.credentials import RoleScopedCredential
+from freehold.snowflake.client.driver import Connection
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import AccountChanged, LoginFailed, RoleNotGranted, SnowflakeError
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.model.observation import Row
+
+SESSION_INFO_QUERY = sql.keywords(
+    "SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR, CURRENT_ORGANIZATION_NAME() AS ORGANIZATION, "
+    'CURRENT_ACCOUNT_NAME() AS ACCOUNT_NAME, CURRENT_USER() AS "USER", CURRENT_ROLE() AS "ROLE", '
+    "CURRENT_SECONDARY_ROLES() AS SECONDARY_ROLES, CURRENT_VERSION() AS VERSION"
+)
+"""Query for the account, user and roles of the session."""
+
+_ROLE_DENIED_NUMBERS = frozenset({2003, 2043, 3013})
+"""USE ROLE errors: the role is not granted to the user (3013), or is missing or invisible."""
+
+
+@dataclass(frozen=True, slots=True)
+class SessionInfo:
+    """The account, user and roles of a session, as reported by the server.
+
+    Attributes:
+        locator: CURRENT_ACCOUNT().
+        secondary_roles: CURRENT_SECONDARY_ROLES(), a JSON string.
+        version: Snowflake version.
+    """
+
+    region: str
+    locator: str
+    organization: str
+    account_name: str
+    user: str
+    role: str
+    secondary_roles: str
+    version: str
+
+    @property
+    def key(self) -> str:
+        """The account key used in identities. It does not change when the account is renamed."""
+        return f"{self.region}.{self.locator}"
+
+    @property
+    def name(self) -> str:
+        """The display name of the account, ORGANIZATION.ACCOUNT."""
+        return f"{self.organization}.{self.account_name}"
+
+    @property
+    def active_secondary_roles(self) -> str:
+        """The names of the active secondary roles. Empty if there are none."""
+        return str(json.loads(self.secondary_roles)["roles"]) if self.secondary_roles else ""
+
+
+@dataclass(frozen=True, slots=True)
+class Session:
+    """An open connection with a fixed primary role and no secondary roles. `info` was verified at login."""
+
+    connection: Connection
+    info: SessionInfo
+
+    @classmethod
+    async def open(
+        cls,
+        settings: ConnectionSettings,
+        query_tag: str,
+        statement_timeout: timedelta,
+        fence: Callable[[], None] = lambda: None,
+    ) -> Self:
+        """Log in, activate only the requested role, and verify the account.
+
+        Secondary roles are on by default and would let the session drop objects that its role does not own. `fence` is
+        called immediately before each statement and raises to prevent sending it.
+
+        Raises:
+            LoginFailed: The login or setup failed. No statement was sent for a resource.
+        """
+        connection = await Connection.open(settings, query_tag, statement_timeout)
+        try:
+            return cls(connection, await _set_up_session(connection, settings, fence))
+        except BaseException:
+            await connection.close()
+            raise
+
+
+def parse_session_info(rows: Sequence[Row]) -> SessionInfo:
+    """Parse the result of `SESSION_INFO_QUERY`."""
+    (row,) = rows
+    return SessionInfo(**{name: str(value or "") for name, value in row.items()})
+
+
+def count_setup_statements(settings: ConnectionSettings) -> int:
+    """Return the number of statements that set up a session after login."""
+    return len([*_use_statements(settings), SESSION_INFO_QUERY])
+
+
+def _use_statements(settings: ConnectionSettings) -> Mapping[Sql, Collection[ErrorClass]]:
+    """Return the USE statements in order, each with the error classes to ignore."""
+    ignored_by_statement: dict[Sql, Collection[ErrorClass]] = {}
+    if settings.role is not None and not isinstance(settings.credential, RoleScopedCredential):
+        ignored_by_statement[sql.sql("USE ROLE {role}", role=sql.identifier(settings.role))] = ()
+    ignored_by_statement[sql.keywords("USE SECONDARY ROLES NONE")] = ()
+    if warehouse := settings.context.warehouse or settings.warehouse:
+        # Few statements need a warehouse, and Freehold may not have created it yet.
+        ignored = (ErrorClass.MISSING, ErrorClass.PERMISSION)
+        ignored_by_statement[sql.sql("USE WAREHOUSE {name}", name=sql.identifier(warehouse))] = ignored
+    if namespace := settings.context.namespace:
+        object_type = sql.keywords("DATABASE" if len(namespace) == 1 else "SCHEMA")
+        ignored_by_statement[sql.sql("USE {word} {name}", word=object_type, name=sql.identifier(*namespace))] = ()
+    return ignored_by_statement
+
+
+async def _set_up_session(
+    connection: Connection, settings: ConnectionSettings, fence: Callable[[], None]
+) -> SessionInfo:
+    try:
+        for statement, ignored in _use_statements(settings).items():
+            fence()
+            await _execute_use(connection, statement, ignored)
+        fence()
+        info = parse_session_info((await connection.execute(SESSION_INFO_QUERY)).rows)
+    except SnowflakeError as error:
+        raise _setup_error(error, settings) from error
+    if settings.role not in (None, info.role) or info.active_secondary_roles:
+        raise RoleNotGranted(
+            f"the session acts as {info.role} with secondary roles {info.secondary_roles}, although nothing but "
+            f"{settings.role or info.role} was activated: look for a session policy of the user"
+        )
+    if settings.account_key not in (None, info.key):
+        raise AccountChanged(
+            f"the log-in to {settings.host} ended in account {info.name} ({info.key}), but {settings.account_key} "
+            "was verified before: nothing is sent. Point the ProviderConfig back, or make a new one for the new account"
+        )
+    return info
+
+
+async def _execute_use(connection: Connection, statement: Sql, ignored: Collection[ErrorClass]) -> None:
+    try:
+        await connection.execute(statement)
+    except SnowflakeError as error:
+        if error.error_class not in ignored:
+            raise
+
+
+def _setup_error(error: SnowflakeError, settings: ConnectionSettings) -> LoginFailed:
+    # USE DATABASE and USE SCHEMA fail with the same error numbers.
+    role_denied = error.number in _ROLE_DENIED_NUMBERS and not settings.context.namespace
+    error_type = RoleNotGranted if role_denied else LoginFailed
+    user = settings.user or "..."
+    # If no role is configured, the session starts with the user's default role.
+    role = f"role {settings.role}" if settings.role is not None else f"the default role of user {user}"
+    remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_denied else ""
+    return error_type(
+        f"the session couldn't be set up for {role}: {error.message}{remedy}",
+        number=error.number,
+        sqlstate=error.sqlstate,
+        query_id=error.query_id,
+        error_class=error.error_class,
+    )
+
+
+SessionOpener = Callable[[ConnectionSettings], Awaitable[Session]]
+"""Opens a session or raises `LoginFailed`."""
+
+
+@dataclass(slots=True, eq=False)
+class _PoolEntry:
+    """A pooled session and its reference count.
+
+    Attributes:
+        opening: The login task, which may still be running.
+        as_of: Latest `as_of` of the settings that requested the session.
+        users: Number of tasks that use or wait for the session.
+        idle_since: Monotonic time at which the session was last released.
+        closing: True once the logout has started.
+    """
+
+    opening: asyncio.Task[Session]
+    as_of: float
+    users: int = 0
+    idle_since: float = 0.0
+    closing: bool = False
+
+    @property
+    def session(self) -> Session | None:
+        """The session, or None if the login is pending or has failed."""
+        unavailable = not self.opening.done() or self.opening.cancelled() or self.opening.exception() is not None
+        return None if unavailable else self.opening.result()
+
+    @property
+    def state(self) -> str:
+        if not self.opening.done():
+            return "opening"
+        return "used" if self.users else "idle"
+
+
+class SessionPool:
+    """Keeps one shared session per `ConnectionSettings`, and closes sessions that are idle or outdated.
+
+    One connection handles as many concurrent statements as several would, so one per login and role is enough.
+
+    Args:
+        capacity: Maximum number of open sessions. It is exceeded only if more are in use at once.
+        idle_seconds: An unused session is closed after one to two times this interval.
+        clock: Returns monotonic seconds.
+    """
+
+    def __init__(
+        self,
+        open_session: SessionOpener,
+        *,
+        capacity: int,
+        idle_seconds: float,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._open_session = open_session
+        self._capacity = capacity
+        self._idle_seconds = idle_seconds
+        self._clock = clock
+        self._entries: dict[ConnectionSettings, _PoolEntry] = {}
+        self._closing: set[asyncio.Task[None]] = set()
+        self._idle_timer: asyncio.TimerHandle | None = None
+
+    @asynccontextmanager
+    async def session(self, settings: ConnectionSettings) -> AsyncIterator[Session]:
+        """Borrow the shared session for these settings, logging in if necessary.
+
+        Raises:
+            LoginFailed: The login failed. All tasks that wait for it get the same error.
+        """
+        entry = self._entries.get(settings) or self._add(settings)
+        entry.as_of = max(entry.as_of, settings.as_of)
+        entry.users += 1
+        try:
+            # Shield the login, so that a canceled waiter does not cancel it for the others.
+            yield await asyncio.shield(entry.opening)
+        finally:
+            entry.users -= 1
+            entry.idle_since = self._clock()
+            if entry.session is not None and entry.session.connection.lost:
+                self._evict(settings, entry)
+            if not entry.users and self._entries.get(settings) is not entry:
+                self._start_logout(entry)
+
+    def is_open(self, settings: ConnectionSettings) -> bool:
+        """Return True if a session for these settings is available without waiting."""
+        entry = self._entries.get(settings)
+        return entry is not None and entry.session is not None
+
+    def evict(self, settings: ConnectionSettings) -> None:
+        """Evict the session for these settings, so the next caller logs in again. Its last user closes it."""
+        if entry := self._entries.get(settings):
+            self._evict(settings, entry)
+
+    def evict_provider(self, provider: str) -> None:
+        """Evict all sessions of a ProviderConfig."""
+        for settings, entry in list(self._entries.items()):
+            if settings.provider == provider:
+                self._evict(settings, entry)
+
+    def session_counts(self) -> Iterable[tuple[tuple[str, str], int]]:
+        """Count the sessions by provider and state (opening, used or idle)."""
+        return Counter((settings.provider, entry.state) for settings, entry in self._entries.items()).items()
+
+    async def close(self) -> None:
+        """Close all sessions immediately, including those in use."""
+        if self._idle_timer is not None:
+            self._idle_timer.cancel()
+        for settings, entry in list(self._entries.items()):
+            self._evict(settings, entry)
+            entry.opening.cancel()
+            self._start_logout(entry)
+        await asyncio.gather(*self._closing)
+
+    def _add(self, settings: ConnectionSettings) -> _PoolEntry:
+        self._evict_for_capacity()
+        entry = _PoolEntry(asyncio.create_task(self._open(settings)), settings.as_of, idle_since=self._clock())
+        self._entries[settings] = entry
+        if self._idle_timer is None:
+            self._schedule_idle_check()
+
+        def evict_if_failed(_: asyncio.Task[Session]) -> None:
+            if entry.session is None:
+                self._evict(settings, entry)
+
+        entry.opening.add_done_callback(evict_if_failed)
+        return entry
+
+    async def _open(self, settings: ConnectionSettings) -> Session:
+        session = await self._open_session(settings)
+        # Evict sessions with older credentials, which would keep working and hide a revoked key. Compare `as_of`, so
+        # that a late login with the old credentials does not evict the new sessions.
+        for other, entry in list(self._entries.items()):
+            earlier = other.provider == settings.provider and entry.as_of <= settings.as_of
+            if earlier and not other.same_login(settings):
+                self._evict(other, entry)
+        return session
+
+    def _evict_for_capacity(self) -> None:
+        """Evict the least recently used idle sessions until there is room for another one."""
+        unused = [(settings, entry) for settings, entry in self._entries.items() if not entry.users]
+        for settings, entry in sorted(unused, key=lambda each: each[1].idle_since):
+            if len(self._entries) >= self._capacity:
+                self._evict(settings, entry)
+
+    def _evict_idle(self) -> None:
+        for settings, entry in list(self._entries.items()):
+            if not entry.users and self._clock() - entry.idle_since >= self._idle_seconds:
+                self._evict(settings, entry)
+        self._idle_timer = None
+        if self._entries:
+            self._schedule_idle_check()
+
+    def _schedule_idle_check(self) -> None:
+        self._idle_timer = asyncio.get_running_loop().call_later(self._idle_seconds, self._evict_idle)
+
+    def _evict(self, settings: ConnectionSettings, entry: _PoolEntry) -> None:
+        """Remove a session from the pool. It is closed now if idle, or else by its last user."""
+        if self._entries.get(settings) is entry:
+            del self._entries[settings]
+        if not entry.users:
+            self._start_logout(entry)
+
+    def _start_logout(self, entry: _PoolEntry) -> None:
+        if not entry.closing:
+            entry.closing = True
+            task = asyncio.create_task(_close_entry(entry))
+            self._closing.add(task)
+            task.add_done_callback(self._closing.discard)
+
+
+async def _close_entry(entry: _PoolEntry) -> None:
+    await asyncio.wait([entry.opening])
+    if entry.session is not None:
+        await entry.session.connection.close()

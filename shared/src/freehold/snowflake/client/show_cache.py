@@ -1,0 +1,346 @@
+"""Cache of SHOW results, so that one query serves all objects in a scope.
+
+Results are shared only between callers with equal `ConnectionSettings`, including the role. This keeps visibility and
+login failures separate. A result lacks objects that the role cannot see or that were renamed during pagination, so a
+caller that does not find an object must query it directly.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import math
+from collections import OrderedDict, deque
+from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence, Sized
+from dataclasses import dataclass, field
+from functools import partial
+
+from freehold.base import sql
+from freehold.base.context import current_priority, new_shared_priority
+from freehold.base.sql import Sql
+from freehold.snowflake.client import metrics
+from freehold.snowflake.client.errors import OutcomeUnknown
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
+
+SHOW_ROW_LIMIT = 10_000
+"""Maximum number of rows that SHOW returns. A result of this size may be truncated."""
+
+PAGE_SIZE = 2_000
+"""Rows per page. Decoding a larger page would block the event loop for too long."""
+
+_ROWS_PER_STATEMENT = 500
+"""Number of rows that cost about as much as one more statement, on both the client and the server."""
+
+
+@dataclass(frozen=True, slots=True)
+class ShowScope:
+    """The set of objects that one SHOW lists.
+
+    Pagination uses "LIMIT rows [ FROM 'name_string' ]" (see SHOW TABLES in the Snowflake documentation). It returns the
+    rows after the first one whose name starts with the string, case-sensitively. Rows are sorted by name only within a
+    container, so a scope never spans containers.
+
+    Attributes:
+        name_column: Column whose exact value identifies an object. Several rows may have the same value.
+        paginated: True if the SHOW supports LIMIT ... FROM.
+        filterable: True if there is also a cheaper SHOW for a single object.
+    """
+
+    query: Sql
+    name_column: str = "name"
+    paginated: bool = True
+    filterable: bool = True
+
+    def page_query(self, after: str | None) -> Sql:
+        """Return the query for the page that follows the name `after`, or for the first page if it is None."""
+        if not self.paginated:
+            return self.query
+        page = sql.sql("{query} LIMIT {rows}", query=self.query, rows=sql.number(PAGE_SIZE))
+        return page if after is None else sql.sql("{page} FROM {after}", page=page, after=sql.literal(after))
+
+    def is_full_page(self, rows: Sized) -> bool:
+        """Return True if the rows fill a page, so another page may follow."""
+        return self.paginated and len(rows) >= PAGE_SIZE
+
+
+def enclosing_scope(kind: Kind, target: Target) -> ShowScope:
+    """Return the scope of all objects of the kind in the target's container, or of a binding's list query."""
+    if kind.filling and target.binding:
+        listing = kind.filling.show(target.binding)
+        return ShowScope(listing.query, listing.column, paginated=False, filterable=False)
+    return ShowScope(kind.build_show_all(target), paginated=kind.shown_in_pages, filterable=kind.shown_by_name)
+
+
+def should_cache(scope: ShowScope, requesters: int, rows: int | None) -> bool:
+    """Return True if reading the whole scope is cheaper than one SHOW per object.
+
+    Args:
+        requesters: Number of objects that were requested recently and may be again while the result is cached.
+        rows: Size of the scope when it was last read. None if it never was.
+    """
+    if not scope.filterable:
+        return True
+    if rows is None:
+        # The first request may be the only one. On the second, read the scope to learn its size.
+        return requesters > 1
+    return requesters > 1 and requesters >= math.ceil((rows + 1) / PAGE_SIZE) + rows / _ROWS_PER_STATEMENT
+
+
+QueryFunction = Callable[[ConnectionSettings, Sql], Awaitable[Sequence[Row]]]
+"""Sends a query and returns its rows."""
+
+MAX_SCOPE_ROWS = 50_000
+"""Pagination stops once a scope has this many rows."""
+_MAX_CACHED_ROWS = 100_000
+"""Maximum number of cached rows across all scopes."""
+_MAX_SCOPES = 4_096
+"""Maximum number of tracked scopes across all logins."""
+_MAX_TRACKED_REQUESTS = 128
+"""Recent requests tracked per scope. This is enough to justify caching the largest scope."""
+_MAX_AGE_SECONDS = 900.0
+"""Older results are evicted, because few callers would accept them."""
+
+_log = logging.getLogger(__name__)
+
+_RowValues = tuple[object, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ShowResult:
+    """The cached rows of a scope.
+
+    Attributes:
+        started_at: Monotonic time at which the read started. The rows are at least this recent.
+        size: Number of rows.
+    """
+
+    started_at: float
+    size: int
+    _columns: tuple[str, ...]
+    _rows: Mapping[str, tuple[_RowValues, ...]]
+
+    def rows_named(self, name: str) -> tuple[Row, ...]:
+        """Return the rows with exactly this name."""
+        return tuple(dict(zip(self._columns, values, strict=True)) for values in self._rows.get(name, ()))
+
+
+class _ResultBuilder:
+    """Accumulates pages compactly, storing rows as tuples and deduplicating strings."""
+
+    def __init__(self, scope: ShowScope) -> None:
+        self._scope = scope
+        self._strings: dict[object, object] = {}
+        self._columns: tuple[str, ...] = ()
+        self._rows: dict[str, list[_RowValues]] = {}
+        self.size = 0
+        self.has_unnamed_rows = False
+        self.last_name: str | None = None
+
+    def add(self, page: Sequence[Row]) -> bool:
+        """Add a page. Return True if it contained a new name."""
+        last, name_count = self.last_name, len(self._rows)
+        # FROM skips only the first row with a name, so other rows with that name are returned again.
+        already_seen = () if last is None else tuple(self._rows[last])
+        for row in page:
+            name = row.get(self._scope.name_column)
+            if not isinstance(name, str):
+                self.has_unnamed_rows = True
+                continue
+            self._columns = self._columns or tuple(row)
+            values = tuple(self._intern(row[column]) for column in self._columns)
+            if name != last or values not in already_seen:
+                self._rows.setdefault(name, []).append(values)
+                self.size += 1
+            self.last_name = name
+        return len(self._rows) > name_count
+
+    def build(self, started_at: float) -> ShowResult:
+        return ShowResult(
+            started_at, self.size, self._columns, {name: tuple(rows) for name, rows in self._rows.items()}
+        )
+
+    def _intern(self, value: object) -> object:
+        return self._strings.setdefault(value, value) if isinstance(value, str) else value
+
+
+class _InFlightRead:
+    """A shared read of a scope, which is canceled when its last waiter leaves.
+
+    Attributes:
+        started_at: Monotonic start time.
+        abandoned: True once the read has been canceled for lack of waiters.
+    """
+
+    def __init__(self, started_at: float, read: Coroutine[None, None, ShowResult], on_done: Callable[[], None]) -> None:
+        """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
+        self.started_at = started_at
+        self.abandoned = False
+        self._waiters = 0
+        self._on_done = on_done
+        # The read serves all waiters, so it must not inherit the priority, log or trace context of one of them.
+        self._priority, context = new_shared_priority()
+        self._task = asyncio.create_task(read, context=context)
+        self._task.add_done_callback(self._handle_done)
+
+    async def join(self) -> ShowResult:
+        """Wait for the result, or raise the error of the read."""
+        self._waiters += 1
+        self._priority.raise_to(current_priority())
+        try:
+            return await asyncio.shield(self._task)
+        finally:
+            self._waiters -= 1
+            if not self._waiters and not self._task.done():
+                self.abandoned = True
+                self._task.cancel()
+
+    async def wait_done(self) -> None:
+        """Wait for the read to end, ignoring its outcome."""
+        await asyncio.wait([self._task])
+
+    def _handle_done(self, task: asyncio.Task[ShowResult]) -> None:
+        self._on_done()
+        if not task.cancelled():
+            # Retrieve the exception, or asyncio would log it when there are no waiters.
+            task.exception()
+
+
+@dataclass(slots=True, eq=False)
+class _CacheEntry:
+    """Cache state of one scope for one login.
+
+    Attributes:
+        snapshot: The latest result.
+        flight: The read in progress.
+        rows: Size of the scope when it was last read.
+        requests: Time and object name of recent requests, oldest first.
+        warned: True once the warning about rows without a name has been logged.
+        bypass_until: Monotonic time until which objects are queried individually, after a full read failed.
+    """
+
+    snapshot: ShowResult | None = None
+    flight: _InFlightRead | None = None
+    rows: int | None = None
+    requests: deque[tuple[float, str]] = field(default_factory=lambda: deque(maxlen=_MAX_TRACKED_REQUESTS))
+    warned: bool = False
+    bypass_until: float = -math.inf
+
+
+class ShowCache:
+    """The SHOW cache of a process."""
+
+    def __init__(self, read: QueryFunction, clock: Callable[[], float], *, capacity: int = _MAX_CACHED_ROWS) -> None:
+        """Initialize the cache.
+
+        Args:
+            clock: Returns monotonic seconds.
+            capacity: Maximum number of cached rows. The least recently used results are evicted first.
+        """
+        self._read = read
+        self._clock = clock
+        self._capacity = capacity
+        self._entries: OrderedDict[tuple[ConnectionSettings, ShowScope], _CacheEntry] = OrderedDict()
+        metrics.SHOW_CACHE_ROWS.set_callback(lambda: [((), self._cached_rows)])
+
+    async def get(self, settings: ConnectionSettings, scope: ShowScope, not_before: float) -> ShowResult:
+        """Return the rows of a scope. Concurrent callers share one read.
+
+        Args:
+            not_before: Monotonic time. Reads that started earlier are not used. After a write, pass at least the time
+                at which the write ended.
+
+        Raises:
+            SnowflakeError: The read failed. All waiters get the error, and the next call retries.
+        """
+        entry = self._entry(settings, scope)
+        not_before = min(not_before, self._clock())
+        while True:
+            if entry.snapshot is not None and entry.snapshot.started_at >= not_before:
+                metrics.SHOW_CACHE_REQUESTS.labels("hit").inc()
+                metrics.SHOW_CACHE_AGE.observe(self._clock() - entry.snapshot.started_at)
+                return entry.snapshot
+            existing = entry.flight
+            flight = existing or self._start_read(settings, scope, entry)
+            if flight.started_at >= not_before and not flight.abandoned:
+                metrics.SHOW_CACHE_REQUESTS.labels("joined" if existing else "read").inc()
+                return await flight.join()
+            # Reads run one at a time. All callers that are too late for this one share the next.
+            await flight.wait_done()
+
+    async def get_if_cheaper(
+        self, settings: ConnectionSettings, scope: ShowScope, not_before: float, object_name: str
+    ) -> ShowResult | None:
+        """Like `get`, but return None if the caller should query the object directly.
+
+        That is the case if nothing is cached and single queries are cheaper, or if the server cannot list the whole
+        scope.
+        """
+        entry, now = self._entry(settings, scope), self._clock()
+        since = min(not_before, now)
+        entry.requests.append((now, object_name))
+        available = any(each is not None and each.started_at >= since for each in (entry.snapshot, entry.flight))
+        # Look back twice the acceptable age, which covers the last resync of all resources with the same interval.
+        requesters = {each for requested_at, each in entry.requests if requested_at >= since - (now - since)}
+        if available or (now >= entry.bypass_until and should_cache(scope, len(requesters), entry.rows)):
+            try:
+                return await self.get(settings, scope, since)
+            except OutcomeUnknown as error:
+                # The server failed on the whole scope or on one object in it. Single queries may still succeed.
+                if error.number is None or not scope.filterable:
+                    raise
+                entry.bypass_until = self._clock() + _MAX_AGE_SECONDS
+        metrics.SHOW_CACHE_REQUESTS.labels("single").inc()
+        return None
+
+    def forget(self, provider: str) -> None:
+        """Discard all entries of a deleted ProviderConfig, given as `<namespace>/<name>`."""
+        for key in [key for key in self._entries if key[0].provider == provider]:
+            del self._entries[key]
+
+    def _start_read(self, settings: ConnectionSettings, scope: ShowScope, entry: _CacheEntry) -> _InFlightRead:
+        started_at = self._clock()
+        read = self._read_all_pages(settings, scope, entry, started_at)
+        entry.flight = _InFlightRead(started_at, read, partial(setattr, entry, "flight", None))
+        return entry.flight
+
+    async def _read_all_pages(
+        self, settings: ConnectionSettings, scope: ShowScope, entry: _CacheEntry, started_at: float
+    ) -> ShowResult:
+        """Read all pages of a scope and cache the result."""
+        builder, more = _ResultBuilder(scope), True
+        while more:
+            page = await self._read(settings, scope.page_query(builder.last_name))
+            more = builder.add(page) and scope.is_full_page(page) and builder.size < MAX_SCOPE_ROWS
+        if builder.has_unnamed_rows and not entry.warned:
+            entry.warned = True
+            _log.warning("%s has rows without %s; they are asked for one by one", scope.query, scope.name_column)
+        entry.snapshot = snapshot = builder.build(started_at)
+        entry.rows = snapshot.size
+        self._evict()
+        return snapshot
+
+    def _entry(self, settings: ConnectionSettings, scope: ShowScope) -> _CacheEntry:
+        key = settings, scope
+        entry = self._entries.setdefault(key, _CacheEntry())
+        self._entries.move_to_end(key)
+        if len(self._entries) > _MAX_SCOPES:
+            self._entries.popitem(last=False)
+        return entry
+
+    def _evict(self) -> None:
+        """Evict expired results, and the least recently used ones that exceed the capacity."""
+        cutoff, remaining = self._clock() - _MAX_AGE_SECONDS, self._capacity
+        for entry in reversed(self._entries.values()):
+            if entry.snapshot is None:
+                continue
+            if entry.snapshot.started_at < cutoff or entry.snapshot.size > remaining:
+                entry.snapshot = None
+            else:
+                remaining -= entry.snapshot.size
+
+    @property
+    def _cached_rows(self) -> int:
+        return sum(entry.snapshot.size for entry in self._entries.values() if entry.snapshot)

@@ -1,1 +1,0 @@
-"""Snowflake's answers and what they mean: data, each row declared once, and the look-up."""

@@ -1,0 +1,1 @@
+"""Fields and statements that several families share."""

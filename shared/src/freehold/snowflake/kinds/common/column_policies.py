@@ -1,0 +1,282 @@
+"""Policies attached to tables, views and columns: spec models, SQL clauses and POLICY_REFERENCES parsing."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any, Protocol
+
+from pydantic import ConfigDict, Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import qualified, split, split_in_schema
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import attribute, checked, custom, ref
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
+from freehold.snowflake.model.property import Target
+
+DETAIL = "policies"
+"""Key of the POLICY_REFERENCES query among a kind's detail queries."""
+
+
+def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
+    """Build the query for the policies on a table or view and its columns. Running it requires a warehouse.
+
+    Args:
+        function: Information Schema table function to call. It must take the same arguments as POLICY_REFERENCES.
+    """
+    return sql.sql(
+        "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.{function}("
+        "REF_ENTITY_NAME => {name}, REF_ENTITY_DOMAIN => {domain}))",
+        database=sql.identifier(target.parts[0]),
+        function=sql.keywords(function),
+        name=sql.literal(target.name.text),
+        domain=sql.literal(target.object_type),
+    )
+
+
+def column_policy_attribute() -> Any:
+    """Declare a column attribute that holds a policy."""
+    return attribute(codec=PolicyCodec(), details=(DETAIL,), shared=True)
+
+
+def _policy_name(**constraints: Any) -> Any:
+    return checked(split_in_schema, min_length=1, max_length=1024, **constraints)
+
+
+_POLICY_OR_REF = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("policy", "policyRef")))
+
+
+class PolicyUse(Model):
+    """A policy attached to an object or column."""
+
+    policy: str = _policy_name()
+    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+
+
+class AggregationPolicyUse(PolicyUse):
+    """An attached aggregation policy."""
+
+    entity_key: list[Name] | None = Field(default=None, min_length=1, max_length=100)
+    """Columns that tell one entity from another."""
+
+
+class StorageLifecyclePolicyUse(PolicyUse):
+    """An attached storage lifecycle policy."""
+
+    columns: list[Name] = Field(min_length=1, max_length=100)
+    """Columns that it is given, in the order of its arguments."""
+
+
+class RowAccessPolicyUse(Model):
+    """An attached row access policy."""
+
+    model_config = _POLICY_OR_REF
+
+    policy: str | None = _policy_name(default=None)
+    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+    policy_ref: Reference | None = ref("RowAccessPolicy", resolves_to="policy", qualified=True)
+    """The RowAccessPolicy, in place of its name."""
+    columns: list[Name] = Field(min_length=1, max_length=100)
+    """Columns that it is given, in the order of its arguments."""
+
+
+class MaskingPolicyUse(Model):
+    """An attached masking policy."""
+
+    model_config = _POLICY_OR_REF
+
+    policy: str | None = _policy_name(default=None)
+    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+    policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy", qualified=True)
+    """The MaskingPolicy, in place of its name."""
+    using: list[Name] | None = Field(default=None, min_length=1, max_length=100)
+    """Columns that it is given, the masked one first. By default the masked one alone."""
+
+
+class MaskableColumn(Protocol):
+    """A column that can have a masking policy."""
+
+    @property
+    def name(self) -> str: ...
+
+    @property
+    def masking_policy(self) -> MaskingPolicyUse | None: ...
+
+
+def masking_errors(columns: Iterable[MaskableColumn]) -> Iterator[str]:
+    """Yield a validation error for each `using` list that does not start with the masked column."""
+    for index, column in enumerate(columns):
+        using = column.masking_policy.using if column.masking_policy else None
+        if using and using[0] != column.name:
+            yield f"spec.columns[{index}].maskingPolicy.using: the first column is the masked one, {column.name}"
+
+
+AnyPolicyUse = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse
+
+
+@dataclass(frozen=True, slots=True)
+class AttachedPolicy:
+    """The canonical form of an attached policy.
+
+    Attributes:
+        parts: Exact name parts. Empty while the reference is unresolved.
+        columns: Columns passed to the policy. None if Snowflake does not report them.
+    """
+
+    parts: tuple[str, ...]
+    columns: tuple[str, ...] | None = ()
+
+    def __str__(self) -> str:
+        name = sql.identifier(*self.parts).text
+        return f"{name} ({', '.join(self.columns)})" if self.columns else name
+
+
+def from_spec(use: AnyPolicyUse, columns: Iterable[str] = ()) -> AttachedPolicy:
+    """Convert a policy in a spec to its canonical form."""
+    return AttachedPolicy(split(use.policy) if use.policy else (), tuple(columns))
+
+
+def is_same_policy(desired: AttachedPolicy, observed: AttachedPolicy | None) -> bool:
+    """Return whether the observed policy is the desired policy. Unreported columns are assumed to match."""
+    return observed is not None and desired.parts == observed.parts and observed.columns in (None, desired.columns)
+
+
+_COLUMN = re.compile(r'"((?:[^"]|"")*)"')
+
+
+def find_policy(rows: Iterable[Row], sql_type: str, column: str | None = None) -> AttachedPolicy | None:
+    """Return the policy of a type on an object or column, or None. Policies attached through a tag are ignored.
+
+    Args:
+        rows: Output of POLICY_REFERENCES.
+        column: Exact column name, or None for the object itself.
+    """
+    direct = (row for row in rows if row["ref_column_name"] == column and not row.get("tag_name"))
+    return next(policies_of_type(direct, sql_type), None)
+
+
+def policies_of_type(rows: Iterable[Row], sql_type: str) -> Iterator[AttachedPolicy]:
+    """Yield the policies of a type from POLICY_REFERENCES output."""
+    for row in rows:
+        if row["policy_kind"] == sql_type.replace(" ", "_"):
+            parts = tuple(str(row[each]) for each in ("policy_db", "policy_schema", "policy_name"))
+            arguments = row.get("ref_arg_column_names")
+            columns = tuple(name.replace('""', '"') for name in _COLUMN.findall(str(arguments))) if arguments else None
+            yield AttachedPolicy(parts, columns)
+
+
+def clause(sql_type: str, policy: AttachedPolicy, keyword: str = "") -> Sql:
+    """Build a clause such as `MASKING POLICY "DB"."S"."P" USING ("A", "B")`.
+
+    Args:
+        keyword: SQL keyword before the column list.
+    """
+    name = sql.sql("{words} {name}", words=sql.keywords(sql_type), name=sql.identifier(*policy.parts))
+    if not policy.columns:
+        return name
+    columns = sql.join(map(sql.identifier, policy.columns), ", ")
+    return sql.sql("{name} {keyword} ({columns})", name=name, keyword=sql.keywords(keyword), columns=columns)
+
+
+class PolicyCodec(Codec):
+    """Codec for an attached policy, which is tracked by name."""
+
+    def canonical(self, value: Any) -> AttachedPolicy:
+        return from_spec(value)
+
+    def tracking_key(self, canonical: AttachedPolicy) -> str:
+        return qualified(canonical.parts)
+
+
+@dataclass(frozen=True, slots=True)
+class PolicyType(PolicyCodec):
+    """Codec and statements for a policy type that a table or view can have at most once.
+
+    Attributes:
+        sql_type: The policy type as written in SQL.
+        columns: Name of the spec attribute that lists the columns passed to the policy.
+        keyword: SQL keyword before the column list.
+        uses_set: True if the policy is changed with SET ... FORCE and UNSET, false if with ADD and DROP.
+        dropped_by_name: True if DROP requires the policy name.
+        columns_optional: True if the column list may be empty. Unreported columns then mean an empty list.
+    """
+
+    sql_type: str
+    columns: str = ""
+    keyword: str = ""
+    uses_set: bool = False
+    dropped_by_name: bool = False
+    columns_optional: bool = False
+
+    def field(self) -> Any:
+        """Declare the spec field for this policy type."""
+        return custom(
+            alter=self.alter,
+            observe=self.observe,
+            source=f"policies.{self.sql_type}",
+            clause=lambda use: self._clause(self.canonical(use)) if use.policy else None,
+            codec=self,
+            details=(DETAIL,),
+            # CREATE OR ALTER accepts no policy clause and keeps existing policies.
+            or_alter=False,
+            shared=True,
+        )
+
+    def canonical(self, value: Any) -> AttachedPolicy:
+        return from_spec(value, (self.columns and getattr(value, self.columns)) or ())
+
+    def read(self, raw: object) -> Any:
+        return raw
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        return is_same_policy(desired, observed)
+
+    def observe(self, observation: Observation) -> object:
+        """Return the object's policy of this type, None if it has none, or UNKNOWN if it was not queried."""
+        rows = (observation.details or {}).get(DETAIL)
+        policy = UNKNOWN if rows is None else find_policy(rows, self.sql_type)
+        if self.columns_optional and isinstance(policy, AttachedPolicy):
+            return AttachedPolicy(policy.parts, policy.columns or ())
+        return policy
+
+    def alter(self, target: Target, desired: Any, observed: object) -> Sequence[Sql]:
+        """Return the statements that attach, replace or detach the policy."""
+        current = observed if isinstance(observed, AttachedPolicy) else None
+        if desired is None:
+            return tuple(target.alter(each) for each in self._detach_clauses(current))
+        policy_clause = self._clause(self.canonical(desired))
+        if self.uses_set:
+            force = " FORCE" if current else ""
+            return (target.alter(sql.sql("SET {wanted}{force}", wanted=policy_clause, force=sql.keywords(force))),)
+        add_clause = sql.sql("ADD {wanted}", wanted=policy_clause)
+        if current and self.dropped_by_name:
+            # Use a single statement so that the rows are never unprotected.
+            return (target.alter(sql.join((*self._detach_clauses(current), add_clause), ", ")),)
+        return tuple(target.alter(each) for each in (*self._detach_clauses(current), add_clause))
+
+    def _clause(self, policy: AttachedPolicy) -> Sql:
+        return clause(self.sql_type, policy, self.keyword)
+
+    def _detach_clauses(self, current: AttachedPolicy | None) -> tuple[Sql, ...]:
+        if current is None:
+            return ()
+        target_clause = (
+            clause(self.sql_type, AttachedPolicy(current.parts))
+            if self.dropped_by_name
+            else sql.keywords(self.sql_type)
+        )
+        return (
+            sql.sql("{verb} {policy}", verb=sql.keywords("UNSET" if self.uses_set else "DROP"), policy=target_clause),
+        )
+
+
+ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True)
+STORAGE_LIFECYCLE = PolicyType("STORAGE LIFECYCLE POLICY", "columns", "ON")
+AGGREGATION = PolicyType("AGGREGATION POLICY", "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True)
+JOIN = PolicyType("JOIN POLICY", uses_set=True)

@@ -1,0 +1,303 @@
+"""Logic shared by privilege grants and role assignments.
+
+Resolves securables, validates privileges, and builds the SHOW GRANTS, GRANT and REVOKE statements.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, printed_forms, split_in_schema
+from freehold.base.identity import Binding, Name, split_arguments
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import inherited_grants, object_references
+from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
+from freehold.snowflake.kinds.common.role_assignments import grant_statement, normalize_type, revoke_statement
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.references import ResourceRef, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings, datatypes, privileges
+from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
+
+SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
+"""Generator that resolves the securable of a grant. It is driven like `Parts`."""
+
+_NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
+"""Leading keywords of GRANT forms that are not a single privilege.
+
+SHOW GRANTS has no row with these keywords, so such grants could be neither observed nor revoked.
+"""
+_IMPORTED = "IMPORTED PRIVILEGES"
+_SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
+_ACCOUNTADMIN = "ACCOUNTADMIN"
+_ALL_PRIVILEGES_WARNING = (
+    "spec.allPrivileges: GRANT ALL isn't sent, but each privilege granted by itself: one that Snowflake adds after "
+    "this release isn't among them"
+)
+_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
+_TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
+_ROUTINE_SIGNATURE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
+
+
+def resolve_schema(selector: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
+    """Resolve the securable of an onSchema grant.
+
+    Raises:
+        InvalidName: A name is invalid.
+    """
+    if selector.schema_name or selector.schema_ref:
+        return bindings.object_part(
+            "SCHEMA", *(yield from resolve_field(selector, "schema_name", namespace, kinds, "onSchema."))
+        )
+    if selector.all_schemas_in_database or selector.all_schemas_in_database_ref:
+        database = yield from resolve_field(selector, "all_schemas_in_database", namespace, kinds, "onSchema.")
+        return bindings.all_in("SCHEMAS", bindings.object_part("DATABASE", *database))
+    database = yield from resolve_field(selector, "future_schemas_in_database", namespace, kinds, "onSchema.")
+    return bindings.future_in("SCHEMAS", bindings.object_part("DATABASE", *database))
+
+
+def resolve_schema_object(selector: OnSchemaObject, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
+    """Resolve the securable of an onSchemaObject grant."""
+    if selector.all is not None:
+        return (yield from resolve_objects(bindings.all_in, selector.all, namespace, kinds, "onSchemaObject.all."))
+    if selector.future is not None:
+        return (
+            yield from resolve_objects(bindings.future_in, selector.future, namespace, kinds, "onSchemaObject.future.")
+        )
+    if selector.inherited is not None and selector.inherited.in_account:
+        return bindings.inherited_in(selector.inherited.object_type_plural, bindings.ACCOUNT)
+    if selector.inherited is not None:
+        return (
+            yield from resolve_objects(
+                bindings.inherited_in, selector.inherited, namespace, kinds, "onSchemaObject.inherited."
+            )
+        )
+    if selector.object_ref is not None:
+        return (yield from object_references.resolve(selector.object_ref, namespace, kinds, "onSchemaObject."))
+    return parse_object_name(selector.object_type or "", selector.object_name or "")
+
+
+def resolve_objects(
+    build: Callable[[str, BindingPart], BindingPart],
+    selector: AllObjects,
+    namespace: str,
+    kinds: Mapping[str, Kind],
+    path: str,
+) -> SecurableResolver:
+    """Resolve the securable for all, future or inherited objects of a type.
+
+    Args:
+        build: `all_in`, `future_in` or `inherited_in`.
+        path: Field path of `selector` in the spec, with a trailing dot.
+    """
+    container_type = "SCHEMA" if selector.in_schema or selector.in_schema_ref else "DATABASE"
+    container = yield from resolve_field(selector, f"in_{container_type.lower()}", namespace, kinds, path)
+    return build(selector.object_type_plural, bindings.object_part(container_type, *container))
+
+
+def parse_object_name(object_type: str, text: str) -> BindingPart:
+    """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
+
+    Raises:
+        InvalidName: The name or an argument type is invalid.
+    """
+    if object_type not in _ROUTINE_TYPES:
+        return bindings.object_part(object_type, *split_in_schema(text))
+    routine = _ROUTINE_SIGNATURE.fullmatch(text)
+    if routine is None:
+        raise InvalidName(f"a {object_type.lower()} is named with its argument types, as in DB.S.F(NUMBER): {text!r}")
+    try:
+        arguments = tuple(map(_normalize_argument, split_arguments(routine[2].strip())))
+    except datatypes.InvalidDataType as error:
+        raise InvalidName(f"{text!r}: {error}") from error
+    return bindings.object_part(object_type, *split_in_schema(routine[1].strip()), arguments=arguments)
+
+
+def _normalize_argument(text: str) -> str:
+    """Normalize an argument type. Data metric functions take `TABLE(...)` arguments."""
+    table = _TABLE_ARGUMENT.fullmatch(text)
+    types = datatypes.signature(split_arguments(table[1]) if table else [text])
+    return f"TABLE({', '.join(types)})" if table else types[0]
+
+
+def selected_type(selector: OnSchemaObject | None) -> str:
+    """Return the singular object type that a selector targets, such as `TABLE`. Return `SCHEMA` for None."""
+    if selector is None:
+        return "SCHEMA"
+    objects = selector.all or selector.future or selector.inherited
+    return type_for_plural(objects.object_type_plural).keyword if objects else selector.object_type or ""
+
+
+def grant_bindings(privilege_names: Iterable[str], securable: BindingPart, grantee: BindingPart) -> tuple[Binding, ...]:
+    """Return one binding per privilege."""
+    return tuple(bindings.grant(each, securable, grantee) for each in privilege_names)
+
+
+def desired_privileges(spec: GrantSpec, securable: str) -> tuple[str, ...]:
+    """Return the privileges to grant on an object type, with allPrivileges expanded.
+
+    Raises:
+        InvalidName: allPrivileges is set but not supported for the type.
+    """
+    if not spec.all_privileges:
+        return tuple(spec.privileges)
+    try:
+        return privileges.expand_all_privileges(securable)
+    except privileges.InvalidPrivilege as error:
+        raise InvalidName(f"spec.allPrivileges: {error}") from error
+
+
+def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
+    """Yield validation errors, such as duplicate privileges and privileges that the object type does not support."""
+    if spec.all_privileges:
+        try:
+            desired_privileges(spec, securable)
+        except InvalidName as error:
+            yield str(error)
+    selector: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
+    if selector:
+        yield from object_references.reference_errors(selector.object_ref, selector.object_type, "onSchemaObject.")
+    if selector and selector.inherited and spec.with_grant_option is not None:
+        yield "spec.withGrantOption: an inherited grant can't be passed on: leave it out"
+    seen: dict[str, str] = {}
+    for index, privilege in enumerate(spec.privileges):
+        path = f"spec.privileges[{index}]"
+        try:
+            normalized = bindings.normalize_privilege(privilege)
+        except InvalidName as error:
+            yield f"{path}: {error}"
+            continue
+        if normalized in seen:
+            yield f"{path}: {privilege} is what {seen[normalized]} says already: leave it out"
+            continue
+        seen[normalized] = path
+        if reason := _privilege_error(normalized, spec, securable):
+            yield f"{path}: {reason}"
+
+
+def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
+    """Return the reason a privilege cannot be granted, or an empty string."""
+    if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
+        return f"{privilege} isn't a single privilege: name each one, such as SELECT"
+    if privilege == _SHARE_ONLY_PRIVILEGE:
+        return f"{privilege} goes to shares alone: leave it out"
+    if privilege == _IMPORTED and spec.with_grant_option:
+        return f"{privilege} can't be passed on: leave withGrantOption out"
+    if privilege == _IMPORTED and len(spec.privileges) > 1:
+        return f"{privilege} stands for all that can be granted on a database from a share: name it alone"
+    try:
+        privileges.check_privilege(privilege, securable)
+    except privileges.InvalidPrivilege as error:
+        return str(error)
+    return ""
+
+
+def grant_warnings(spec: GrantSpec, securable: str) -> tuple[str, ...]:
+    """Return the warnings for a grant on an object type."""
+    warnings = tuple(text for each in spec.privileges for text in privileges.privilege_warnings(each, securable))
+    warnings += (_ALL_PRIVILEGES_WARNING,) if spec.all_privileges else ()
+    selector: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
+    warnings += future_grant_warnings(selector.future if selector else None)
+    reserved = [each for each in spec.privileges if privileges.requires_accountadmin(each, securable)]
+    if not reserved or spec.use_role == _ACCOUNTADMIN:
+        return warnings
+    return (*warnings, f"spec.privileges: {_accountadmin_message(', '.join(reserved))}")
+
+
+def future_grant_warnings(future: FutureObjects | None) -> tuple[str, ...]:
+    """Warn that schema-level future grants override a database-level future grant.
+
+    Source: "Considerations" for future grants in the Snowflake documentation.
+    """
+    if future is None or not (future.in_database or future.in_database_ref):
+        return ()
+    plural = future.object_type_plural.lower()
+    message = (
+        f"where a schema of the database has future grants of its own on {plural}, to whichever role, this one has no "
+        "effect: grant it on that schema, too"
+    )
+    return (message,)
+
+
+def _accountadmin_message(privilege_list: str) -> str:
+    return (
+        f"only {_ACCOUNTADMIN} can grant {privilege_list} on the account: set useRole to it, which allowedRoles of the "
+        "ProviderConfig and allowedPrivilegedRoles of the installation must hold, or have an administrator grant it, "
+        "and leave it out here"
+    )
+
+
+def show_grants_on(securable: BindingPart) -> Sql:
+    """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a securable."""
+    type_words, *name = securable
+    future, _, container = str(type_words).removeprefix("FUTURE ").rpartition(" IN ")
+    subject = sql.join((sql.keywords(container), *(sql.name_sql(each) for each in name if not isinstance(each, str))))
+    return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=subject)
+
+
+def matches_securable(securable: BindingPart, row: Row) -> bool:
+    """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
+    _, future, rest = str(securable[0]).rpartition("FUTURE ")
+    return not future or matches_future_type(type_for_plural(rest.partition(" IN ")[0]).keyword, row)
+
+
+def matches_future_type(object_type: str, row: Row) -> bool:
+    """Return whether a SHOW FUTURE GRANTS row applies to an object type."""
+    known = SECURABLES.get(object_type)
+    return normalize_type(row["grant_on"]) in (object_type, known.show_name if known else None)
+
+
+def _grant_query(binding: Binding) -> ListQuery:
+    if bindings.is_inherited(binding):
+        return inherited_grants.inherited_grant_query(binding)
+    grant = bindings.parse_grant(binding)
+    return ListQuery(show_grants_on(grant.securable), "grantee_name", _grantee_spellings(grant.grantee))
+
+
+def _grantee_spellings(grantee: Name) -> tuple[str, ...]:
+    """Return the forms in which SHOW may print a grantee. Only some accounts qualify a database role."""
+    return (*printed_forms(*grantee.parts), *printed_forms(*grantee.parts[-1:]))
+
+
+def _matches_grant(binding: Binding, row: Row) -> bool:
+    """Return whether a row is this grant. An account role and a database role can share a name."""
+    if bindings.is_inherited(binding):
+        return inherited_grants.matches_inherited_grant(binding, row)
+    grant = bindings.parse_grant(binding)
+    # An inherited privilege can only be revoked on the container, so it does not count here.
+    return (
+        str(row.get("is_inherited")).lower() != "true"
+        and row["privilege"] in privileges.show_grants_names(grant.privilege)
+        and normalize_type(row["grant_to" if "grant_to" in row else "granted_to"]) == grant.grantee_type
+        and row["grantee_name"] in _grantee_spellings(grant.grantee)
+        and matches_securable(grant.securable, row)
+    )
+
+
+def _permission_hint(binding: Binding) -> str:
+    """Return a hint if only ACCOUNTADMIN can grant the privilege, or an empty string if MANAGE GRANTS is enough."""
+    grant = bindings.parse_grant(binding)
+    if not privileges.requires_accountadmin(grant.privilege, str(grant.securable[0])):
+        return ""
+    message = _accountadmin_message(grant.privilege)
+    return f"{message[0].upper()}{message[1:]}."
+
+
+def _revoke_privilege(binding: Binding, force: bool) -> Sql:
+    """Build the REVOKE statement. Inherited grants have no dependent grants and do not accept CASCADE."""
+    return revoke_statement(binding, force and not bindings.is_inherited(binding))
+
+
+GRANT_STATEMENTS = BindingStatements(
+    show=_grant_query,
+    fills=_matches_grant,
+    fill=grant_statement,
+    empty=_revoke_privilege,
+    refused=_permission_hint,
+    granted=True,
+)
+"""Statements that list, grant and revoke privileges."""

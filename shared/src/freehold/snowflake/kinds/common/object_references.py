@@ -1,0 +1,67 @@
+"""The `objectRef` field, which selects an object of any type through the resource that manages it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Generator, Iterator, Mapping
+
+from freehold.api.common import OneOf, ReferenceWithKind
+from freehold.api.resource import Rule, at_most_one
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import ResourceRef
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.bindings import BindingPart
+
+TYPES: Mapping[str, str] = {
+    "AccountRole": "ROLE", "Alert": "ALERT", "Database": "DATABASE", "DatabaseRole": "DATABASE ROLE",
+    "ExternalStage": "STAGE", "FileFormat": "FILE FORMAT", "FunctionJavascript": "FUNCTION",
+    "FunctionPython": "FUNCTION", "FunctionSQL": "FUNCTION", "InternalStage": "STAGE",
+    "MaskingPolicy": "MASKING POLICY", "NetworkPolicy": "NETWORK POLICY", "NetworkRule": "NETWORK RULE",
+    "ProcedureSQL": "PROCEDURE", "ResourceMonitor": "RESOURCE MONITOR", "RowAccessPolicy": "ROW ACCESS POLICY",
+    "Schema": "SCHEMA", "SecondaryDatabase": "DATABASE", "Sequence": "SEQUENCE", "SharedDatabase": "DATABASE",
+    "StorageIntegrationAWS": "INTEGRATION", "StreamOnTable": "STREAM", "Streamlit": "STREAMLIT", "Table": "TABLE",
+    "Tag": "TAG", "Task": "TASK", "User": "USER", "View": "VIEW", "Warehouse": "WAREHOUSE",
+}  # fmt: skip
+"""The objectType of each kind that objectRef can refer to."""
+
+RULES = (
+    at_most_one("objectName", "objectRef"),
+    Rule(
+        "has(self.objectType) == (has(self.objectName) || has(self.objectRef))",
+        "objectType goes with objectName or objectRef",
+        "objectName",
+    ),
+)
+"""Validation rules for a selector in which a single object is one of several alternatives."""
+
+
+def kinds_for_types(types: Collection[str], *, exclude: Collection[str] = ()) -> OneOf:
+    """Return the kinds whose objects have one of the given types, minus those in `exclude`."""
+    return OneOf(tuple(kind for kind, object_type in TYPES.items() if object_type in types and kind not in exclude))
+
+
+def resolve(
+    reference: ReferenceWithKind, namespace: str, kinds: Mapping[str, Kind], path: str = ""
+) -> Generator[ResourceRef, SnowflakeSpec, BindingPart]:
+    """Resolve a reference to the object's type and name, including any argument types.
+
+    Args:
+        namespace: Namespace of the referring resource.
+        path: Field path of the reference's parent in the spec, with a trailing dot.
+
+    Raises:
+        InvalidName: The resolved name is invalid.
+    """
+    kind, request = (
+        kinds[reference.kind],
+        ResourceRef(reference.kind, reference.namespace or namespace, reference.name, f"{path}objectRef"),
+    )
+    (name,) = yield from kind.resolve_names((yield request), request.namespace, kinds)
+    target = kind.target_for(name)
+    return bindings.object_part(TYPES[reference.kind], *target.parts, arguments=target.arguments)
+
+
+def reference_errors(reference: ReferenceWithKind | None, object_type: str | None, path: str = "") -> Iterator[str]:
+    """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
+    if reference and object_type and object_type != TYPES[reference.kind]:
+        yield f"spec.{path}objectRef: kind {reference.kind} is no {object_type}: set objectType to {TYPES[reference.kind]}"

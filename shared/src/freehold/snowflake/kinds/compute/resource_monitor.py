@@ -1,0 +1,250 @@
+"""The ResourceMonitor kind."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any, Literal
+
+from pydantic import Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Choice, Codec, Number
+from freehold.snowflake.model.fields import object_name, prop, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import KEEP, TO_NULL, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+IMMEDIATELY = "IMMEDIATELY"
+
+TriggerAction = Literal["NOTIFY", "SUSPEND", "SUSPEND_IMMEDIATE"]
+_THRESHOLD_COLUMNS: Mapping[TriggerAction, str] = {
+    "NOTIFY": "notify_at",
+    "SUSPEND": "suspend_at",
+    "SUSPEND_IMMEDIATE": "suspend_immediately_at",
+}
+"""The SHOW column that lists the thresholds of each action."""
+_TIMESTAMP_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
+
+
+class Trigger(Model):
+    """What is done once a part of the quota is used."""
+
+    threshold: int = Field(ge=1, le=1_000_000)
+    """Percent of creditQuota; more than 100 is possible."""
+    action: TriggerAction
+    """Send a notification; also suspend the warehouses once their statements are done; or at once."""
+
+    def __str__(self) -> str:
+        return f"{self.action} at {self.threshold}%"
+
+
+class _TriggersCodec(Codec):
+    """Codec for an unordered set of triggers."""
+
+    def render(self, value: Sequence[Trigger]) -> Sql:
+        return sql.join(
+            sql.sql(
+                "ON {threshold} PERCENT DO {action}",
+                threshold=sql.number(each.threshold),
+                action=sql.keywords(each.action),
+            )
+            for each in value
+        )
+
+    def canonical(self, value: Sequence[Trigger]) -> tuple[Trigger, ...]:
+        return tuple(sorted(set(value), key=lambda each: (each.threshold, each.action)))
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _observe_triggers(observation: Observation) -> object:
+    if not observation.row.keys() >= set(_THRESHOLD_COLUMNS.values()):
+        return UNKNOWN
+    return _TriggersCodec().canonical(
+        [
+            Trigger(threshold=int(each.strip(" %")), action=action)
+            for action, column in _THRESHOLD_COLUMNS.items()
+            for each in str(observation.row[column] or "").split(",")
+            if each.strip()
+        ]
+    )
+
+
+class _CreditsCodec(Number):
+    """Codec for a credit quota. SHOW prints two decimals, or NULL if there is no limit."""
+
+    def read(self, raw: object) -> float | None:
+        return float(str(raw)) if raw not in (None, "") else None
+
+
+class _TimestampCodec(Codec):
+    """Codec for IMMEDIATELY or a UTC timestamp with minute precision. SHOW prints it in the session time zone."""
+
+    def render(self, value: Any) -> Sql:
+        if value == IMMEDIATELY:
+            return sql.keywords(IMMEDIATELY)
+        return sql.literal(f"{value:%Y-%m-%d %H:%M}" if isinstance(value, datetime) else str(value))
+
+    def canonical(self, value: str) -> object:
+        return value if value == IMMEDIATELY else _parse_timestamp(value)
+
+    def read(self, raw: object) -> object:
+        if raw in (None, ""):
+            return None
+        try:
+            return _parse_timestamp(re.sub(r" (?=[Z+-])", "", str(raw)))
+        except ValueError:
+            return UNKNOWN
+
+
+def _parse_timestamp(text: str) -> datetime:
+    """Parse a timestamp into UTC, truncated to the minute. A timestamp without a time zone is UTC.
+
+    Raises:
+        ValueError: The timestamp is invalid.
+    """
+    parsed = datetime.fromisoformat(text)
+    parsed = parsed.astimezone(UTC) if parsed.tzinfo else parsed.replace(tzinfo=UTC)
+    return parsed.replace(second=0, microsecond=0)
+
+
+class _UsersCodec(Codec):
+    """Codec for a set of exact user names, which SHOW separates with a comma and a space."""
+
+    def render(self, value: Sequence[str]) -> Sql:
+        return sql.sql("({all})", all=sql.join(map(sql.identifier, dict.fromkeys(value)), ", "))
+
+    def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
+        return tuple(sorted(set(value)))
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return self.canonical(str(raw).split(", ") if raw else ())
+
+
+def _check_no_comma(name: str) -> None:
+    if "," in name:
+        raise ValueError(f"{name!r} has a comma, by which Snowflake separates the users that it lists: rename the user")
+
+
+class ResourceMonitorSpec(SnowflakeSpec):
+    """A limit of the credits that warehouses or the account use, and what is done when it is reached."""
+
+    name: Name = object_name()
+    """The monitor's name as it is stored: case kept, never folded."""
+    credit_quota: int | None = prop("CREDIT_QUOTA", show="credit_quota", codec=_CreditsCodec(), reset=TO_NULL, ge=1)
+    """Credits of an interval. Without it there is no limit."""
+    frequency: Literal["MONTHLY", "DAILY", "WEEKLY", "YEARLY", "NEVER"] | None = prop(
+        "FREQUENCY", show="frequency", codec=Choice(quoted=False), reset=KEEP
+    )
+    """How often the used credits go back to 0, which is at 00:00 UTC; by itself at the start of each month. Removed,
+    the live schedule stays."""
+    start_timestamp: str | None = prop(
+        "START_TIMESTAMP",
+        show="start_time",
+        codec=_TimestampCodec(),
+        reset=KEEP,
+        on_change=True,
+        check=_TimestampCodec().canonical,
+        pattern=rf"^({IMMEDIATELY}|{_TIMESTAMP_PATTERN})$",
+        max_length=16,
+    )
+    """When the first interval begins: YYYY-MM-DD HH:MI in UTC, a time to come, or IMMEDIATELY. It is sent when it or
+    frequency changes, and then the used credits may go back to 0."""
+    end_timestamp: str | None = prop(
+        "END_TIMESTAMP",
+        show="end_time",
+        codec=_TimestampCodec(),
+        reset=TO_NULL,
+        check=_TimestampCodec().canonical,
+        pattern=f"^{_TIMESTAMP_PATTERN}$",
+        max_length=16,
+    )
+    """When the warehouses are suspended, whatever they have used: YYYY-MM-DD HH:MI in UTC."""
+    notify_users: list[Name] | None = prop(
+        "NOTIFY_USERS",
+        show="notify_users",
+        codec=_UsersCodec(),
+        reset=set_to(()),
+        # One user without a verified email address fails the whole statement, which must not block the limits.
+        separate_statement=True,
+        check=_check_no_comma,
+        max_length=100,
+    )
+    """Users that are told by e-mail, at an address that they have verified; at most 5 that are no administrators. For
+    warehouses only: a monitor of the account tells administrators alone."""
+    notify_user_refs: list[Reference] | None = ref("User", resolves_to="notify_users", max_length=100)
+    """The Users to tell, in place of their names."""
+    triggers: list[Trigger] | None = prop(
+        "TRIGGERS",
+        operator=" ",
+        observe=_observe_triggers,
+        codec=_TriggersCodec(),
+        # Snowflake cannot remove all triggers from a monitor.
+        recreate_when=lambda _old, new: not new,
+        min_length=1,
+        max_length=7,
+    )
+    """What is done at which part of creditQuota: at most 5 times NOTIFY, once SUSPEND and once SUSPEND_IMMEDIATE."""
+
+
+def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
+    if spec.triggers or spec.credit_quota is None:
+        return ()
+    return ("spec.triggers: without them nothing happens when creditQuota is used up",)
+
+
+RESOURCE_MONITOR = Kind(
+    spec=ResourceMonitorSpec,
+    domain=Domain.ACCOUNT,
+    object_type="RESOURCE MONITOR",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    shown_in_pages=False,
+    created_by="ACCOUNTADMIN",
+    separator=" ",
+    introduction="WITH",
+    # Snowflake requires frequency and start time together, and sometimes rejects a change of only the triggers.
+    companions={
+        "frequency": ("startTimestamp",),
+        "startTimestamp": ("frequency",),
+        "triggers": ("creditQuota",),
+    },
+    volatile=frozenset({"used_credits", "remaining_credits"}),
+    rules=(
+        Rule(
+            "has(self.frequency) == has(self.startTimestamp)",
+            "set frequency and startTimestamp together, or neither",
+        ),
+        Rule(
+            f"!has(self.startTimestamp) || !has(self.endTimestamp) || self.startTimestamp == '{IMMEDIATELY}' || "
+            "self.startTimestamp < self.endTimestamp",
+            "endTimestamp must be later than startTimestamp",
+            "endTimestamp",
+        ),
+        at_most_one("notifyUsers", "notifyUserRefs"),
+        only_when(("triggers",), "has(self.creditQuota)", "triggers are percentages of creditQuota: set it, too"),
+        *(
+            Rule(
+                f"!has(self.triggers) || self.triggers.filter(each, each.action == '{action}').size() <= {most}",
+                f"triggers holds {action} at most {'once' if most == 1 else f'{most} times'}",
+                "triggers",
+            )
+            for action, most in (("NOTIFY", 5), ("SUSPEND", 1), ("SUSPEND_IMMEDIATE", 1))
+        ),
+        Rule(
+            "!has(self.triggers) || self.triggers.all(each, self.triggers.exists_one(other, other == each))",
+            "triggers names one threshold for an action twice",
+            "triggers",
+        ),
+    ),
+    advice=_warnings,
+)

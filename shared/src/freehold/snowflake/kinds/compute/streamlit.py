@@ -1,0 +1,262 @@
+"""The Streamlit kind."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import handlers
+from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
+from freehold.snowflake.model.fields import comment, custom, prop, ref, unsupported
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
+from freehold.snowflake.model.property import KEEP, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+
+_DETAIL = "describe"
+
+
+def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
+    """Return an observer for a column of the single DESCRIBE row.
+
+    Args:
+        empty: Value to return if the column is empty.
+        missing: Value to return if the column does not exist.
+    """
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(_DETAIL)
+        value = rows[0].get(name, missing) if rows else UNKNOWN
+        return empty if value in (None, "", "null") else value
+
+    return read
+
+
+# --- File locations ---
+
+
+def _with_at_sign(text: str) -> str:
+    """Add the leading `@`, which a resolved stage reference lacks."""
+    return f"@{text.removeprefix('@')}"
+
+
+def _parse_directory(text: str) -> handlers.StagePath:
+    """Parse a directory on a named stage, such as `@DB.SCHEMA.STAGE/app`.
+
+    Raises:
+        InvalidName: The string is not a directory on a fully qualified stage.
+    """
+    parsed = handlers.parse_stage_path(_with_at_sign(text))
+    if parsed is None or len(parsed[0]) != Scope.SCHEMA.value:
+        raise InvalidName(f"not a directory on a named stage, @<database>.<schema>.<stage>/<path>: {text!r}")
+    stage, path = parsed
+    return stage, path.strip("/")
+
+
+class _DirectoryCodec(Codec):
+    """Codec for a stage directory in any spelling."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.literal(handlers.format_stage_path(value) if isinstance(value, tuple) else _with_at_sign(value))
+
+    def canonical(self, value: str) -> handlers.StagePath:
+        return _parse_directory(value)
+
+
+class _SourceDirectoryCodec(_DirectoryCodec):
+    """Codec for the FROM directory, which Snowflake does not report after creation.
+
+    The observed value is False for an app without a live version, and the root location for a legacy app.
+    """
+
+    def read(self, raw: object) -> object:
+        return raw
+
+    def matches(self, _desired: Any, _observed: Any) -> bool:
+        return False
+
+
+def _observe_root_location(observation: Observation) -> object:
+    """Return the root location, or None if the app stores its own files under `snow://`."""
+    location = _describe_column("root_location", missing=None)(observation)
+    return location if location is UNKNOWN or str(location).startswith("@") else None
+
+
+def _observe_source(observation: Observation) -> object:
+    root = _observe_root_location(observation)
+    if root is not None:
+        return root
+    return False if _describe_column("live_version_location_uri")(observation) is None else UNKNOWN
+
+
+def _add_live_version(target: Target, _desired: str | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.keywords("ADD LIVE VERSION FROM LAST")),)
+
+
+# --- Kind ---
+
+
+def _check_uppercase(warehouse: str) -> None:
+    if warehouse != warehouse.upper():
+        raise ValueError(f"an app can't use a warehouse whose name has lower-case letters: {warehouse!r}")
+
+
+_WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
+
+_described_prop = partial(prop, details=(_DETAIL,))
+"""Declare a property that only DESCRIBE returns."""
+
+
+class StreamlitSpec(InSchemaSpec):
+    """An app in Python that people open in Snowsight."""
+
+    from_: str | None = custom(
+        alter=_add_live_version,
+        observe=_observe_source,
+        source="describe.live_version_location_uri",
+        codec=_SourceDirectoryCodec(),
+        clause=lambda value: sql.sql("FROM {directory}", directory=_SourceDirectoryCodec().render(value)),
+        details=(_DETAIL,),
+        reset=KEEP,
+        # A missing live version is the only difference that ALTER can correct.
+        recreate_when=lambda old, _new: old is not False,
+        check=_parse_directory,
+        alias="from",
+        min_length=1,
+        max_length=2048,
+    )
+    """Directory that the app's files are copied from, once, when it is made: @DB.SCHEMA.STAGE/app. Later changes there
+    change nothing. Freehold adds the live version, without which only the app's owner can open it."""
+    stage_ref: Reference | None = ref("InternalStage", resolves_to="from_", qualified=True)
+    """InternalStage with the files at its root, in place of from."""
+    root_location: str | None = _described_prop(
+        "ROOT_LOCATION",
+        observe=_observe_root_location,
+        codec=_DirectoryCodec(),
+        reset=KEEP,
+        recreate_when=lambda old, _new: old is None,
+        check=_parse_directory,
+        min_length=1,
+        max_length=2048,
+    )
+    """Directory that the app reads its files from, which is Snowflake's legacy way."""
+    main_file: str | None = _described_prop(
+        "MAIN_FILE",
+        observe=_describe_column("main_file"),
+        reset=set_to("streamlit_app.py"),
+        min_length=1,
+        max_length=1024,
+    )
+    """File that the app begins with. By default streamlit_app.py."""
+    warehouse_name: Name | None = prop(
+        "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_check_uppercase
+    )
+    """Warehouse that it runs on. Without one the app can be made, and doesn't run. Only names in capitals work."""
+    warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
+    """The Warehouse, in place of its name."""
+    runtime_name: str | None = _described_prop(
+        "RUNTIME_NAME",
+        observe=_describe_column("runtime_name"),
+        codec=Choice(spellings={"SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11": _WAREHOUSE_RUNTIME}),
+        reset=set_to(_WAREHOUSE_RUNTIME),
+        min_length=1,
+        max_length=256,
+    )
+    """What it runs in: SYSTEM$WAREHOUSE_RUNTIME, as by default, or a container such as
+    SYSTEM$ST_CONTAINER_RUNTIME_PY3_11."""
+    compute_pool: Name | None = _described_prop(
+        "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
+    )
+    """Compute pool that its container runs on."""
+    compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
+    """The ComputePool, in place of its name."""
+    external_access_integrations: list[Name] | None = _described_prop(
+        "EXTERNAL_ACCESS_INTEGRATIONS",
+        observe=_describe_column("external_access_integrations", empty=""),
+        codec=handlers.IntegrationsCodec(),
+        max_length=100,
+    )
+    """Integrations that let it reach hosts outside of Snowflake."""
+    external_access_integration_refs: list[Reference] | None = unsupported(
+        "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
+    )
+    """ExternalAccessIntegrations, in place of their names."""
+    secrets: list[handlers.SecretUse] | None = _described_prop(
+        "SECRETS",
+        observe=_describe_column("external_access_secrets", empty=""),
+        codec=handlers.SecretsCodec(),
+        max_length=100,
+    )
+    """Secrets that it may read, which one of the integrations must let through."""
+    imports: list[handlers.Import] | None = _described_prop(
+        "IMPORTS",
+        observe=_describe_column("import_urls", empty=""),
+        codec=handlers.StagedFilesCodec(),
+        reset=set_to(()),
+        check=handlers.parse_staged_file,
+        max_length=500,
+    )
+    """Files and directories on stages that it may import, such as @DB.SCHEMA.STAGE/code.zip. Not of a container."""
+    title: str | None = prop("TITLE", show="title", codec=Comment(), max_length=1024)
+    """What people see as its name."""
+    comment: str | None = comment()
+    """A note for people."""
+
+
+_IS_CONTAINER_RUNTIME = "has(self.runtimeName) && self.runtimeName.contains('CONTAINER')"
+
+
+def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
+    warnings = list(handlers.secret_warnings(spec))
+    if not (spec.from_ or spec.stage_ref or spec.root_location):
+        warnings.append("the app is Snowflake's example, which has no live version: set from, or rootLocation")
+    if not (spec.warehouse_name or spec.warehouse_ref):
+        warnings.append("the app can't run without a warehouse: set warehouseName, or warehouseRef")
+    return tuple(warnings)
+
+
+STREAMLIT = Kind(
+    spec=StreamlitSpec,
+    domain=Domain.SCHEMA,
+    object_type="STREAMLIT",
+    level=Scope.SCHEMA,
+    # Edits made in Snowsight are stored only in the app.
+    holds_data=True,
+    short_names=("slt",),
+    separator=" ",
+    details={_DETAIL: Target.describe},
+    outputs={"urlId": lambda observation: observation.row.get("url_id")},
+    # A container runtime requires a compute pool in the same statement.
+    companions={"runtimeName": ("computePool",)},
+    rules=(
+        *IN_SCHEMA_RULES,
+        at_most_one("from", "stageRef", "rootLocation"),
+        at_most_one("warehouseName", "warehouseRef"),
+        at_most_one("computePool", "computePoolRef"),
+        only_when(("rootLocation",), "has(self.mainFile)", "rootLocation needs mainFile"),
+        only_when(
+            ("computePool", "computePoolRef"),
+            _IS_CONTAINER_RUNTIME,
+            "a compute pool needs a runtimeName that is a container's",
+        ),
+        only_when(
+            ("rootLocation",),
+            "!has(self.runtimeName) && !has(self.secrets)",
+            "an app with rootLocation has neither runtimeName nor secrets: use from",
+        ),
+        Rule(
+            f"!has(self.mainFile) || !self.mainFile.contains('/') || has(self.rootLocation) || ({_IS_CONTAINER_RUNTIME})",
+            "mainFile is a name without a path, but in a container or with rootLocation",
+            "mainFile",
+        ),
+    ),
+    faults=lambda spec: tuple(handlers.secret_errors(spec.secrets or ())),
+    advice=_warnings,
+)

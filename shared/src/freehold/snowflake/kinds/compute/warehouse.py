@@ -1,0 +1,402 @@
+"""The Warehouse kind and the rules for valid combinations of type, size and dependent fields.
+
+Sources: "CREATE WAREHOUSE", "CREATE ADAPTIVE WAREHOUSE", "CREATE INTERACTIVE WAREHOUSE", "Multi-cluster warehouses" and
+"Snowpark-optimized warehouses" in the Snowflake documentation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, not_greater_than, only_when
+from freehold.base import sql
+from freehold.base.identifiers import split, split_name_list
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier, Number
+from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, column
+from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff, Step
+
+ADAPTIVE = "ADAPTIVE"
+INTERACTIVE = "INTERACTIVE"
+SNOWPARK = "SNOWPARK-OPTIMIZED"
+
+MAX_CLUSTERS = 300
+_MAX_CLUSTERS_BY_SIZE: Mapping[str, int] = {
+    "LARGE": 160,
+    "XLARGE": 80,
+    "XXLARGE": 40,
+    "XXXLARGE": 20,
+    "X4LARGE": 10,
+    "X5LARGE": 10,
+    "X6LARGE": 10,
+}
+"""Maximum cluster count of the sizes that allow fewer than `MAX_CLUSTERS`."""
+
+DEFAULT_CONSTRAINT = "MEMORY_16X"
+MIN_SIZE_BY_CONSTRAINT: Mapping[str, str] = {
+    "MEMORY_1X": "XSMALL",
+    "MEMORY_1X_x86": "XSMALL",
+    "MEMORY_16X": "MEDIUM",
+    "MEMORY_16X_x86": "MEDIUM",
+    "MEMORY_64X": "LARGE",
+    "MEMORY_64X_x86": "LARGE",
+}
+"""Smallest size that each resource constraint supports."""
+_MAX_SIZE_BY_CONSTRAINT: Mapping[str, str] = {
+    **dict.fromkeys(MIN_SIZE_BY_CONSTRAINT, "X4LARGE"),
+    "MEMORY_16X": "X6LARGE",
+}
+
+_INTERACTIVE_MAX_CLUSTERS = 10
+_INTERACTIVE_MAX_TIMEOUT_SECONDS = 5
+_DAY_SECONDS = 86_400
+_LARGEST_SIZES = ("X5LARGE", "X6LARGE")
+
+_NOT_ADAPTIVE = (
+    "warehouseSize",
+    "maxClusterCount",
+    "minClusterCount",
+    "scalingPolicy",
+    "autoSuspend",
+    "autoResume",
+    "initiallySuspended",
+    "enableQueryAcceleration",
+    "queryAccelerationMaxScaleFactor",
+    "resourceConstraint",
+    "generation",
+    "maxConcurrencyLevel",
+)
+_ADAPTIVE_ONLY = ("maxQueryPerformanceLevel", "queryThroughputMultiplier")
+INAPPLICABLE_FIELDS: Mapping[str, tuple[str, ...]] = {
+    "STANDARD": (*_ADAPTIVE_ONLY, "resourceConstraint"),
+    SNOWPARK: (*_ADAPTIVE_ONLY, "generation", "enableQueryAcceleration"),
+    ADAPTIVE: _NOT_ADAPTIVE,
+}
+"""Fields that no longer apply once a warehouse changes to each type."""
+
+
+def _type_is(*types: str) -> str:
+    return " || ".join(f"(has(self.warehouseType) && self.warehouseType == '{each}')" for each in types)
+
+
+def _forbidden_for_type(type_: str, *fields: str) -> Rule:
+    return only_when(fields, f"!({_type_is(type_)})", f"warehouseType {type_} takes none of {', '.join(fields)}")
+
+
+def _interactive_rule(field: str, condition: str, message: str) -> Rule:
+    return Rule(f"!({_type_is(INTERACTIVE)}) || !has(self.{field}) || {condition}", message, field)
+
+
+def _size_rules() -> Iterator[Rule]:
+    size_unset_or = "!has(self.warehouseSize) || "
+    for size, limit in _MAX_CLUSTERS_BY_SIZE.items():
+        yield Rule(
+            f"!has(self.maxClusterCount) || self.maxClusterCount <= {limit} || "
+            f"{size_unset_or}!(self.warehouseSize in {spellings(size)})",
+            f"a warehouse of size {size} has at most {limit} clusters",
+            "maxClusterCount",
+        )
+    for constraint, smallest in MIN_SIZE_BY_CONSTRAINT.items():
+        largest = _MAX_SIZE_BY_CONSTRAINT[constraint]
+        sizes = ORDER[ORDER.index(smallest) : ORDER.index(largest) + 1]
+        yield Rule(
+            f"!has(self.resourceConstraint) || self.resourceConstraint != '{constraint}' || "
+            f"{size_unset_or}self.warehouseSize in {spellings(*sizes)}",
+            f"resourceConstraint {constraint} is for sizes from {smallest} to {largest}",
+            "warehouseSize",
+        )
+    yield Rule(
+        f"{size_unset_or}!(self.warehouseSize in {spellings(*_LARGEST_SIZES)}) || "
+        f"!(has(self.generation) && self.generation == '2') && !({_type_is(INTERACTIVE)})",
+        f"{' and '.join(_LARGEST_SIZES)} go neither with generation 2 nor with warehouseType {INTERACTIVE}",
+        "warehouseSize",
+    )
+
+
+RULES = (
+    not_greater_than("minClusterCount", "maxClusterCount"),
+    Rule(
+        "!has(self.minClusterCount) || self.minClusterCount == 1 || has(self.maxClusterCount)",
+        "minClusterCount above 1 needs maxClusterCount, which is 1 by itself",
+        "minClusterCount",
+    ),
+    at_most_one("generation", "resourceConstraint"),
+    at_most_one("resourceMonitor", "resourceMonitorRef"),
+    at_most_one("fallbackWarehouse", "fallbackWarehouseRef"),
+    only_when(
+        ("generation",),
+        f"!has(self.warehouseType) || {_type_is('STANDARD')}",
+        "generation needs warehouseType STANDARD",
+    ),
+    only_when(("resourceConstraint",), _type_is(SNOWPARK), f"resourceConstraint needs warehouseType {SNOWPARK}"),
+    only_when(
+        _ADAPTIVE_ONLY,
+        _type_is(ADAPTIVE),
+        "maxQueryPerformanceLevel and queryThroughputMultiplier need warehouseType ADAPTIVE",
+    ),
+    only_when(
+        ("tables", "fallbackWarehouse", "fallbackWarehouseRef"),
+        _type_is(INTERACTIVE),
+        "tables and fallbackWarehouse need warehouseType INTERACTIVE",
+    ),
+    _forbidden_for_type(ADAPTIVE, *_NOT_ADAPTIVE),
+    _forbidden_for_type(
+        INTERACTIVE,
+        "scalingPolicy",
+        "enableQueryAcceleration",
+        "queryAccelerationMaxScaleFactor",
+        "resourceConstraint",
+        "generation",
+    ),
+    _forbidden_for_type(SNOWPARK, "enableQueryAcceleration"),
+    *_size_rules(),
+    Rule(
+        "!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1",
+        "queryThroughputMultiplier is 2 or more, or 0 for no limit",
+        "queryThroughputMultiplier",
+    ),
+    # Snowflake silently adjusts out-of-range values of the next two fields.
+    _interactive_rule(
+        "autoSuspend",
+        f"self.autoSuspend == 0 || self.autoSuspend >= {_DAY_SECONDS}",
+        f"an interactive warehouse stops after {_DAY_SECONDS} idle seconds at the soonest: set autoSuspend to that, or to 0",
+    ),
+    _interactive_rule(
+        "statementTimeoutInSeconds",
+        f"(self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= {_INTERACTIVE_MAX_TIMEOUT_SECONDS})",
+        f"statements run for at most {_INTERACTIVE_MAX_TIMEOUT_SECONDS} seconds in an interactive warehouse: set that, or less",
+    ),
+    _interactive_rule(
+        "maxClusterCount",
+        f"self.maxClusterCount <= {_INTERACTIVE_MAX_CLUSTERS}",
+        f"an interactive warehouse has at most {_INTERACTIVE_MAX_CLUSTERS} clusters",
+    ),
+)
+
+
+ALREADY_SUSPENDED = 90064
+"""Snowflake error code for suspending a warehouse that is already suspended."""
+
+
+class QualifiedNamesCodec(Codec):
+    """Codec for a set of fully qualified names. Order and quoting style are ignored."""
+
+    def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, ...]]:
+        return frozenset(split(name) for name in value)
+
+    def read(self, raw: object) -> frozenset[tuple[str, ...]]:
+        return self.canonical(split_name_list(str(raw or "")))
+
+
+def _tables_clause(names: Sequence[str]) -> Sql | None:
+    if not names:
+        return None
+    return sql.sql("TABLES ({names})", names=_table_list(QualifiedNamesCodec().canonical(names)))
+
+
+def _table_list(tables: frozenset[tuple[str, ...]]) -> Sql:
+    return sql.join((sql.identifier(*parts) for parts in sorted(tables)), ", ")
+
+
+def _alter_tables(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
+    desired_tables = QualifiedNamesCodec().canonical(desired or ())
+    current = observed if isinstance(observed, frozenset) else frozenset[tuple[str, ...]]()
+    changes = (("ADD", desired_tables - current), ("DROP", current - desired_tables))
+    return tuple(
+        target.alter(sql.sql("{verb} TABLES ({tables})", verb=sql.keywords(verb), tables=_table_list(tables)))
+        for verb, tables in changes
+        if tables
+    )
+
+
+def _observe_constraint(observation: Observation) -> object:
+    """Observe the resource constraint of a Snowpark-optimized warehouse. Other types use the column for the generation."""
+    row = observation.row
+    return row.get("resource_constraint", UNKNOWN) if row.get("type") == SNOWPARK else UNKNOWN
+
+
+# Snowflake validates field combinations after each statement. A removed field that limits a field still in the spec is
+# therefore reset in the same SET statement. Otherwise it is reset with UNSET.
+_RESET_CLUSTER_COUNT = Reset(
+    from_spec=lambda spec: 1 if spec.warehouse_size or spec.min_cluster_count or spec.max_cluster_count else None
+)
+_RESET_CONSTRAINT = Reset(from_spec=lambda spec: DEFAULT_CONSTRAINT if spec.warehouse_size else None)
+_RESET_GENERATION = Reset(
+    from_spec=lambda spec: "1" if rank(spec.warehouse_size or "XSMALL") > rank("X4LARGE") else None
+)
+
+
+class WarehouseSpec(SnowflakeSpec):
+    """A cluster of compute that runs queries."""
+
+    name: Name = object_name()
+    """The warehouse's name as it is stored: case kept, never folded."""
+    warehouse_type: Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"] | None = prop(
+        "WAREHOUSE_TYPE",
+        show="type",
+        reset=set_to("STANDARD"),
+        # An interactive warehouse uses CREATE INTERACTIVE WAREHOUSE instead.
+        clause=lambda value: None if value == INTERACTIVE else sql.sql("WAREHOUSE_TYPE = {v}", v=sql.literal(value)),
+        recreate_when=lambda old, new: (old == INTERACTIVE) != (new == INTERACTIVE),
+    )
+    """What the warehouse is made for. A change suspends it for a moment; no change leads to or from INTERACTIVE."""
+    warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
+    """Compute power that a query gets. All spellings of Snowflake are understood. Removed, the live size stays."""
+    max_cluster_count: int | None = prop(
+        "MAX_CLUSTER_COUNT", show="max_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
+    )
+    """Most clusters that run at once; larger sizes have fewer. Needs Enterprise edition."""
+    min_cluster_count: int | None = prop(
+        "MIN_CLUSTER_COUNT", show="min_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
+    )
+    """Fewest clusters that run while the warehouse does. Needs Enterprise edition."""
+    scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop("SCALING_POLICY", show="scaling_policy")
+    """Whether clusters start to avoid queues (STANDARD) or to be fully used (ECONOMY)."""
+    auto_suspend: int | None = prop(
+        "AUTO_SUSPEND", show="auto_suspend", codec=Number(absent=0), reset=set_to(600), ge=0
+    )
+    """Idle seconds before the warehouse stops. 0 means never; an interactive one takes a day or more."""
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume")
+    """Whether a query starts a suspended warehouse."""
+    initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
+    """Create the warehouse suspended. Acts at creation only."""
+    resource_monitor: Name | None = prop(
+        "RESOURCE_MONITOR", show="resource_monitor", codec=Identifier(absent="null"), separate_statement=True
+    )
+    """Resource monitor that watches the credits; setting it needs ACCOUNTADMIN."""
+    resource_monitor_ref: Reference | None = ref("ResourceMonitor", resolves_to="resource_monitor")
+    """ResourceMonitor to assign, in place of its name."""
+    comment: str | None = comment()
+    """A note for people."""
+    enable_query_acceleration: bool | None = prop("ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration")
+    """Whether parts of queries may run on shared compute."""
+    query_acceleration_max_scale_factor: int | None = prop(
+        "QUERY_ACCELERATION_MAX_SCALE_FACTOR", show="query_acceleration_max_scale_factor", ge=0, le=100
+    )
+    """Most acceleration as a multiple of the warehouse's size. 0 means no limit."""
+    resource_constraint: (
+        Literal["MEMORY_1X", "MEMORY_1X_x86", "MEMORY_16X", "MEMORY_16X_x86", "MEMORY_64X", "MEMORY_64X_x86"] | None
+    ) = prop(
+        "RESOURCE_CONSTRAINT",
+        show="resource_constraint",
+        observe=_observe_constraint,
+        reset=_RESET_CONSTRAINT,
+        codec=Choice(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
+    )
+    """Memory and processor of a Snowpark-optimized warehouse. Each is for certain sizes."""
+    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION)
+    """Hardware generation of a standard warehouse."""
+    max_concurrency_level: int | None = parameter("MAX_CONCURRENCY_LEVEL", ge=1)
+    """Statements that run at once on a cluster before others queue."""
+    statement_queued_timeout_in_seconds: int | None = parameter("STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", ge=0)
+    """Seconds that a statement may queue. 0 means without limit."""
+    statement_timeout_in_seconds: int | None = parameter("STATEMENT_TIMEOUT_IN_SECONDS", ge=0, le=604_800)
+    """Seconds that a statement may run. In an interactive warehouse at most 5."""
+    max_query_performance_level: (
+        Literal["XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "XXXLARGE", "X4LARGE"] | None
+    ) = prop("MAX_QUERY_PERFORMANCE_LEVEL", show="max_query_performance_level", codec=SIZE)
+    """Most compute that a query gets in an adaptive warehouse."""
+    query_throughput_multiplier: int | None = prop(
+        "QUERY_THROUGHPUT_MULTIPLIER", show="query_throughput_multiplier", ge=0
+    )
+    """Throughput of an adaptive warehouse as a multiple, 2 or more. 0 means without limit."""
+    tables: list[Annotated[str, Field(max_length=1024)]] | None = custom(
+        alter=_alter_tables,
+        observe=column("tables"),
+        source="show.tables",
+        codec=QualifiedNamesCodec(),
+        clause=_tables_clause,
+        max_length=1000,
+    )
+    """Fully-qualified names of the tables that an interactive warehouse serves."""
+    fallback_warehouse: Name | None = parameter("FALLBACK_WAREHOUSE", codec=Identifier())
+    """Warehouse that takes the queries which an interactive one can't serve."""
+    fallback_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="fallback_warehouse")
+    """Warehouse to fall back to, in place of its name."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _suspend_for_type_change(
+    target: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+) -> tuple[Step, ...]:
+    """Wrap a type change in SUSPEND and RESUME, because older accounts reject it on a running warehouse.
+
+    The warehouse is resumed even if the change fails.
+    """
+    changes = (each for each in differences if each.name == "warehouseType")
+    old, new = next(((each.observed, each.desired or "STANDARD") for each in changes), (None, None))
+    # An adaptive warehouse is enabled or disabled instead. It supports neither SUSPEND nor RESUME.
+    if old == new or ADAPTIVE in (old, new) or observation.row.get("state") == "SUSPENDED":
+        return steps
+    suspend = Step(
+        target.alter(sql.keywords("SUSPEND")),
+        ignored_error=IgnoredError(ALREADY_SUSPENDED),
+        wait_for=("state", "SUSPENDED"),
+    )
+    return (suspend, *steps, Step(_resume(target), resumes=target))
+
+
+def _resume(warehouse: Target) -> Sql:
+    return warehouse.alter(sql.keywords("RESUME IF SUSPENDED"))
+
+
+def _warnings(spec: WarehouseSpec) -> Iterator[str]:
+    if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
+        yield "initiallySuspended isn't true: the warehouse starts when it is created, and bills at least a minute"
+    size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
+    if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
+        yield (
+            f"resourceConstraint {constraint} needs warehouseSize {MIN_SIZE_BY_CONSTRAINT[constraint]} or more, and a new warehouse "
+            f"would have {size}: set both"
+        )
+
+
+WAREHOUSE = Kind(
+    spec=WarehouseSpec,
+    domain=Domain.ACCOUNT,
+    object_type="WAREHOUSE",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("wh",),
+    shown_in_pages=False,
+    create_or_alter=True,
+    parameters=True,
+    separator=" ",
+    rules=RULES,
+    volatile=frozenset(
+        {
+            "state",
+            "started_clusters",
+            "running",
+            "queued",
+            "available",
+            "provisioning",
+            "quiescing",
+            "other",
+            "resumed_on",
+            "updated_on",
+            "actives",
+            "pendings",
+            "failed",
+            "suspended",
+        }
+    ),
+    create_prefix=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
+    # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
+    companions={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
+    void=lambda spec: INAPPLICABLE_FIELDS.get(spec.warehouse_type or "STANDARD", ()),
+    around_alter=_suspend_for_type_change,
+    resume=_resume,
+    advice=lambda spec: tuple(_warnings(spec)),
+)

@@ -1,0 +1,1 @@
+"""Kinds with their own reconcilers: SQLStatement and FieldExport."""

@@ -1,0 +1,209 @@
+"""The FieldExport kind, which copies one status value to a key in a ConfigMap or Secret.
+
+Sensitive values can only be exported to a Secret. They are derived from the kind declarations: SHOW columns that are
+marked sensitive or contain secrets or code, outputs, and hashes of secret values.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from typing import Annotated, Literal
+
+from pydantic import Field, StringConstraints, WithJsonSchema
+
+from freehold.api.common import ObjectName, Status
+from freehold.api.model import Model
+from freehold.api.resource import (
+    AGE,
+    FREEHOLD_GROUP,
+    MESSAGE,
+    READY,
+    REASON,
+    VERSION,
+    Domain,
+    PrinterColumn,
+    Resource,
+    ResourceType,
+    duration_within,
+)
+from freehold.base.identity import Binding, Identity, Name
+from freehold.claims.declaration import CustomKind
+from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.fields import immutable
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.provider.config import Duration
+from freehold.snowflake.sql import lexer
+
+StatusPath = tuple[str, ...]
+
+STATUS_PREFIX = ".status."
+
+_SHOW_PREFIX = "show."
+_CODE_CHECKS = frozenset({lexer.check_expression, lexer.check_query, lexer.check_statement})
+_SENSITIVE_COLUMNS = frozenset({
+    *("action", "as", "body", "condition", "definition", "select_text", "text"),
+    *("config", "email", "login_name", "notification_channel", "url"),
+})  # fmt: skip
+"""SHOW columns of any kind that contain code, personal identifiers or values that other systems trust."""
+
+
+def parse_status_path(path: str) -> StatusPath:
+    """Split a path such as `.status.showOutput.name` into its segments below `.status`.
+
+    Raises:
+        ValueError: The path is not a valid status path.
+    """
+    segments = tuple(path.removeprefix(STATUS_PREFIX).split("."))
+    if not path.startswith(STATUS_PREFIX) or "[" in path or not all(segments):
+        raise ValueError(
+            f"{path} is no path into a status: write {STATUS_PREFIX} and names of fields with dots between them"
+        )
+    return segments
+
+
+def find_sensitive_field(kind: Kind, path: StatusPath) -> str | None:
+    """Return the path of a sensitive field that equals, contains or is contained in `path`, or None."""
+    for candidate in sorted(set(_sensitive_paths(kind))):
+        common = min(len(candidate), len(path))
+        if candidate[:common] == path[:common]:
+            return STATUS_PREFIX + ".".join(candidate)
+    return None
+
+
+def value_at(status: Mapping[str, object], path: StatusPath) -> object:
+    """Return the status value at a path, or None if it is missing."""
+    value: object = status
+    for segment in path:
+        value = value.get(segment) if isinstance(value, Mapping) else None
+    return value
+
+
+def serialize_value(value: object) -> str:
+    """Serialize a value deterministically. Strings are returned unchanged, and other values as JSON with sorted keys."""
+    if isinstance(value, str):
+        return value
+    return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+
+
+def _sensitive_paths(kind: Kind) -> Iterator[StatusPath]:
+    yield from (("showOutput", column) for column in kind.sensitive)
+    # Outputs are identifiers that a cloud provider is configured to trust.
+    yield from (("outputs", name) for name in kind.outputs)
+    for field in kind.fields:
+        prop, column = field.property, field.property.source.removeprefix(_SHOW_PREFIX)
+        from_show = prop.source.startswith(_SHOW_PREFIX)
+        if from_show and (prop.secret or prop.check in _CODE_CHECKS or column in _SENSITIVE_COLUMNS):
+            yield ("showOutput", column)
+        if field.name in kind.sensitive:
+            yield ("parameters", field.name)
+        if prop.secret:
+            # These hashes are short or cover little input, so the secret could be guessed from them.
+            yield from (("trackedParameters", field.name), ("parameters", field.name), ("lastAppliedSpecHash",))
+
+
+TARGETS: Mapping[str, ResourceType] = {each.kind: each for each in (CONFIG_MAPS, SECRETS)}
+"""Resource types that a value can be exported to, by kind."""
+
+SourceKind = Annotated[str, WithJsonSchema({"type": "string", "enum": list(KINDS)})]
+
+
+class ExportResource(Model):
+    """A Freehold resource in the namespace of the FieldExport."""
+
+    kind: SourceKind = immutable(required=True)
+    """Kind of the resource."""
+    name: ObjectName = immutable(required=True)
+    """Name of the resource."""
+
+
+class ExportSource(Model):
+    """The status field to export."""
+
+    resource: ExportResource
+    """The resource."""
+    path: Annotated[str, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
+    """Field of its status, names with dots between them: `.status.showOutput.name`. What is no text is exported as
+    JSON; an item of a list can't be named."""
+
+
+class ExportTarget(Model):
+    """The key to write, in the namespace of the FieldExport."""
+
+    kind: Literal["ConfigMap", "Secret"] = immutable(required=True)
+    """ConfigMap or Secret. Sensitive fields go to Secrets alone."""
+    name: ObjectName = immutable(required=True)
+    """Its name. It is made if there is none, and goes with the last key if it was made so."""
+    key: Annotated[str, StringConstraints(pattern=r"^[-._a-zA-Z0-9]+$")] = immutable(
+        required=True, min_length=1, max_length=253
+    )
+    """Key in its data. One that is there already is left alone."""
+
+
+class FieldExportSpec(Model):
+    """One value of a resource's status, kept up to date in a key of a ConfigMap or Secret for those who need it."""
+
+    from_: ExportSource = Field(alias="from")
+    """The value."""
+    to: ExportTarget
+    """The place."""
+    refresh_interval: Duration = "2m"
+    """Time between looks at the place; the value itself is followed at once. 10s to 24h."""
+
+
+class FieldExportStatus(Status):
+    """What was exported last."""
+
+    last_exported_value_hash: str | None = None
+    """sha256 of the value, in hex."""
+    target: str | None = None
+    """The place, once something is to be written there: kind, name and key."""
+
+
+def _identities(spec: FieldExportSpec, resource: Key, account: str) -> tuple[Identity, ...]:
+    """Return the identity of the target key. Claiming it ensures that the key has a single writer."""
+    target = spec.to
+    binding = Binding(
+        ("KEY", Name((target.key,)), f"OF {target.kind.upper()}", Name((resource.namespace, target.name)))
+    )
+    return (Identity(account, "KEY", binding),)
+
+
+def _validate(spec: FieldExportSpec) -> tuple[str, ...]:
+    source = spec.from_.resource
+    if source.kind not in KINDS:
+        return (f"spec.from.resource.kind: this release has no kind {source.kind}",)
+    try:
+        path = parse_status_path(spec.from_.path)
+    except ValueError as error:
+        return (f"spec.from.path: {error}",)
+    sensitive_path = find_sensitive_field(KINDS[source.kind], path)
+    if sensitive_path is None or spec.to.kind == SECRETS.kind:
+        return ()
+    relation = "is" if sensitive_path == spec.from_.path else f"shows {sensitive_path}, which is"
+    return (f"spec.from.path: {spec.from_.path} of a {source.kind} {relation} sensitive: set spec.to.kind to Secret",)
+
+
+FIELD_EXPORT = CustomKind(
+    resource=Resource(
+        path=ResourceType(FREEHOLD_GROUP, VERSION, "fieldexports", "FieldExport"),
+        spec=FieldExportSpec,
+        status=FieldExportStatus,
+        short_names=("fexp",),
+        columns=(
+            READY,
+            PrinterColumn("KIND", ".spec.from.resource.kind"),
+            PrinterColumn("RESOURCE", ".spec.from.resource.name"),
+            PrinterColumn("PATH", ".spec.from.path", priority=1),
+            PrinterColumn("TARGET", ".status.target"),
+            REASON,
+            MESSAGE,
+            AGE,
+        ),
+        rules=(duration_within("refreshInterval", "10s", "24h"),),
+    ),
+    domain=Domain.SCHEMA,
+    identities=_identities,
+    validate=_validate,
+)

@@ -1,0 +1,44 @@
+"""Read SHOW REPLICATION DATABASES to determine whether a database is a primary or a replica.
+
+The output covers all participating accounts, and a replica usually has the same name as its primary. The local row is
+therefore identified by region and account locator.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
+from freehold.snowflake.model.property import Target
+
+_REPLICATION, _ACCOUNT = "replication", "account"
+
+REPLICATION_QUERIES: Mapping[str, Callable[[Target], Sql]] = {
+    _REPLICATION: lambda target: sql.sql("SHOW REPLICATION DATABASES LIKE {name}", name=sql.like(target.parts[-1])),
+    _ACCOUNT: lambda _target: sql.keywords("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR"),
+}
+"""Detail queries that `find_local_row` requires."""
+
+
+def find_local_row(observation: Observation) -> Row | Unknown | None:
+    """Return the row of the observed database, None if it is not replicated, or UNKNOWN if it was not queried."""
+    details = observation.details or {}
+    if not details.keys() >= REPLICATION_QUERIES.keys():
+        return UNKNOWN
+    if not details[_REPLICATION]:
+        return None
+    (account,) = details[_ACCOUNT]
+    # CURRENT_REGION() may have a region group prefix, which SHOW puts in a separate column.
+    local = str(account["region"]).rpartition(".")[2].upper(), str(account["locator"]).upper()
+    for row in details[_REPLICATION]:
+        location = str(row.get("snowflake_region")).upper(), str(row.get("account_locator")).upper()
+        if row.get("name") == observation.row["name"] and location == local:
+            return row
+    return None
+
+
+def is_primary(row: Row) -> bool:
+    """Return whether the row describes a primary database."""
+    return str(row.get("is_primary")).lower() == "true"

@@ -1,0 +1,191 @@
+"""The Database kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Annotated
+
+from pydantic import Field, StringConstraints
+
+from freehold.api.common import Name
+from freehold.api.model import Model
+from freehold.api.resource import Domain
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import (
+    CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
+    ContainerSpec,
+    container_drop_blockers,
+    telemetry_warnings,
+)
+from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation, Unknown
+from freehold.snowflake.model.property import ClausePosition, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.steps import Step
+
+AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
+
+
+class ReplicationTarget(Model):
+    """An account that the database is replicated to."""
+
+    account_identifier: AccountIdentifier
+    """The account as ORGANIZATION.ACCOUNT."""
+    with_failover: bool = False
+    """Whether the database may fail over to it."""
+
+
+class Replication(Model):
+    """The accounts that can hold a replica."""
+
+    enable_to_accounts: list[ReplicationTarget] = Field(min_length=1, max_length=100)
+    """All accounts that may replicate the database; others are taken off."""
+    ignore_edition_check: bool = False
+    """Allow an account of a lower edition."""
+
+
+ReplicationAccounts = tuple[frozenset[str], frozenset[str]]
+"""Accounts (ORG.ACCOUNT) with replication enabled, and the subset with failover enabled."""
+
+
+class ReplicationCodec(Codec):
+    """Codec for replication settings, compared as two case-insensitive sets of accounts."""
+
+    def canonical(self, value: Replication) -> ReplicationAccounts:
+        targets = [(t.account_identifier.upper(), t.with_failover) for t in value.enable_to_accounts]
+        return frozenset(a for a, _ in targets), frozenset(a for a, failover in targets if failover)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _observe_replication(observation: Observation) -> object:
+    """Observe the replication and failover accounts. The local account, which SHOW always lists, is excluded."""
+    row = find_local_row(observation)
+    if isinstance(row, Unknown):
+        return row
+    if row is None or not is_primary(row):
+        return frozenset[str](), frozenset[str]()
+    # The format is ORGANIZATION.ACCOUNT.DATABASE. Only the database name can contain dots.
+    local_account = ".".join(str(row["primary"]).upper().split(".", 2)[:2])
+    columns = ("replication_allowed_to_accounts", "failover_allowed_to_accounts")
+    replicated, failover = (_parse_accounts(row.get(column)) - {local_account} for column in columns)
+    return replicated, failover
+
+
+def _parse_accounts(raw: object) -> frozenset[str]:
+    return frozenset(account.strip().upper() for account in str(raw or "").split(",") if account.strip())
+
+
+def _alter_replication(target: Target, desired: Replication | None, observed: object) -> Sequence[Sql]:
+    """Enable missing accounts, then disable extra accounts. Disabling replication also disables failover."""
+    desired_accounts = ReplicationCodec().canonical(desired) if desired else (frozenset[str](), frozenset[str]())
+    current = observed if isinstance(observed, tuple) else (frozenset[str](), frozenset[str]())
+    suffix = " IGNORE EDITION CHECK" if desired and desired.ignore_edition_check else ""
+    extra = current[0] - desired_accounts[0]
+    return tuple(
+        target.alter(clause)
+        for clause in (
+            *_to_accounts_clause("ENABLE REPLICATION", desired_accounts[0] - current[0], suffix),
+            *_to_accounts_clause("ENABLE FAILOVER", desired_accounts[1] - current[1]),
+            *_to_accounts_clause("DISABLE FAILOVER", current[1] - desired_accounts[1] - extra),
+            *_to_accounts_clause("DISABLE REPLICATION", extra),
+        )
+    )
+
+
+def _to_accounts_clause(verb: str, accounts: frozenset[str], suffix: str = "") -> Iterator[Sql]:
+    if accounts:
+        listed = sql.join((sql.identifier(*account.split(".")) for account in sorted(accounts)), ", ")
+        yield sql.sql(
+            "{verb} TO ACCOUNTS {accounts}{suffix}",
+            verb=sql.keywords(verb),
+            accounts=listed,
+            suffix=sql.keywords(suffix),
+        )
+
+
+class DatabaseSpec(ContainerSpec):
+    """A database: the outermost container of schemas and their objects."""
+
+    name: Name = object_name()
+    """The database's name as it is stored: case kept, never folded."""
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
+    """Without Fail-safe, and with at most one day of Time Travel."""
+    drop_public_schema_on_creation: bool | None = action()
+    """Drop the schema PUBLIC that every new database has. Acts once, right after creation, while PUBLIC is empty."""
+    replication: Replication | None = custom(
+        alter=_alter_replication,
+        observe=_observe_replication,
+        source="replication",
+        codec=ReplicationCodec(),
+        details=tuple(REPLICATION_QUERIES),
+    )
+    """Replication to other accounts of the organization; needs ACCOUNTADMIN."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:
+    if not spec.drop_public_schema_on_creation:
+        return ()
+    parts = (*target.parts, "PUBLIC")
+    public = sql.identifier(*parts)
+    return (
+        Step(
+            sql.sql("DROP SCHEMA {public}", public=public),
+            only_if_empty=tuple(each.query(Target("SCHEMA", parts)) for each in container_drop_blockers("SCHEMA")),
+            claims=("SCHEMA", parts),
+        ),
+    )
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    """Return the reason the database cannot be adopted, or None.
+
+    SHOW DATABASES also lists shared and application databases, and it does not distinguish secondary databases.
+    """
+    row = find_local_row(observation)
+    if row is not None and not isinstance(row, Unknown) and not is_primary(row):
+        return f"it is a replica of {row.get('primary')}: declare a SecondaryDatabase"
+    kind, origin = observation.row.get("kind", "STANDARD"), observation.row.get("origin")
+    if kind != "STANDARD" or origin:
+        return f"it is no ordinary database but {kind}" + (f" from {origin}" if origin else "")
+    return None
+
+
+DATABASE = Kind(
+    spec=DatabaseSpec,
+    domain=Domain.ACCOUNT,
+    object_type="DATABASE",
+    level=Scope.ACCOUNT,
+    holds_data=True,
+    history=True,
+    short_names=("db",),
+    create_or_alter=True,
+    parameters=True,
+    privileges=CONTAINER_PRIVILEGES,
+    rules=CONTAINER_RULES,
+    details=REPLICATION_QUERIES,
+    after_create=_drop_public_schema,
+    # Every database has INFORMATION_SCHEMA and PUBLIC, so they do not block a drop while empty.
+    content=(
+        DropBlocker(
+            lambda target: sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=target.name),
+            is_blocking=lambda row: row["name"] not in ("INFORMATION_SCHEMA", "PUBLIC"),
+        ),
+        DropBlocker(lambda target: sql.sql("SHOW DATABASE ROLES IN DATABASE {name}", name=target.name)),
+        *container_drop_blockers("DATABASE"),
+    ),
+    adoptable=_adoption_blocker,
+    adoption_details=frozenset(REPLICATION_QUERIES),
+    advice=telemetry_warnings,
+)

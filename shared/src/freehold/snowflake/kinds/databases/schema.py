@@ -1,0 +1,77 @@
+"""The Schema kind."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import (
+    CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
+    ContainerSpec,
+    container_drop_blockers,
+    telemetry_warnings,
+)
+from freehold.snowflake.model.codecs import Boolean
+from freehold.snowflake.model.fields import comment, custom, immutable, keyword, object_name, parameter, ref, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import option
+from freehold.snowflake.model.property import ClausePosition, Target
+from freehold.snowflake.model.references import Scope
+
+
+def _alter_managed_access(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.keywords("ENABLE MANAGED ACCESS" if desired else "DISABLE MANAGED ACCESS")),)
+
+
+class SchemaSpec(ContainerSpec):
+    """A schema: the container of tables, views, stages, tasks and the other objects of a database."""
+
+    database_name: Name | None = immutable()
+    """The database's stored name. A single part: dots and quotes belong to the name."""
+    database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
+    """The Database that holds the schema, in place of its name."""
+    name: Name = object_name()
+    """The schema's name as it is stored: case kept, never folded."""
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
+    """Without Fail-safe, and with at most one day of Time Travel."""
+    managed_access: bool | None = custom(
+        alter=_alter_managed_access,
+        observe=option("MANAGED ACCESS"),
+        source="show.options",
+        codec=Boolean(),
+        clause=lambda value: sql.keywords("WITH MANAGED ACCESS") if value else None,
+        position=ClausePosition.AFTER_NAME,
+    )
+    """Leave all grants on objects inside to the schema's owner; owners of the objects can't grant any more."""
+    pipe_execution_paused: bool | None = parameter("PIPE_EXECUTION_PAUSED")
+    """Whether all pipes inside are paused."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+SCHEMA = Kind(
+    spec=SchemaSpec,
+    domain=Domain.SCHEMA,
+    object_type="SCHEMA",
+    level=Scope.DATABASE,
+    create_or_alter=True,
+    holds_data=True,
+    history=True,
+    parameters=True,
+    privileges=CONTAINER_PRIVILEGES,
+    rules=(
+        exactly_one("databaseRef", "databaseName"),
+        Rule("self.name != 'INFORMATION_SCHEMA'", "INFORMATION_SCHEMA is reserved by Snowflake", "name"),
+        *CONTAINER_RULES,
+    ),
+    content=container_drop_blockers("SCHEMA"),
+    # Snowflake creates a PUBLIC schema in every new database.
+    adopts=frozenset({"PUBLIC"}),
+    advice=telemetry_warnings,
+)

@@ -1,0 +1,160 @@
+"""The SecondaryDatabase kind: a replica of a database in another account."""
+
+from __future__ import annotations
+
+import operator
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import (
+    CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
+    ContainerSpec,
+    telemetry_warnings,
+)
+from freehold.snowflake.kinds.databases import database
+from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import comment, custom, keyword, object_name, prop
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
+from freehold.snowflake.model.property import KEEP, ClausePosition
+from freehold.snowflake.model.references import Scope
+
+_PRIMARY_NAME_PARTS = 3
+
+
+def _parse_primary(text: str) -> tuple[str, ...]:
+    """Parse ORGANIZATION.ACCOUNT.DATABASE.
+
+    Raises:
+        InvalidName: The string is not a valid three-part name.
+    """
+    parts = split(text)
+    if len(parts) != _PRIMARY_NAME_PARTS:
+        raise InvalidName(f"a primary database is named as ORGANIZATION.ACCOUNT.DATABASE: {text!r}")
+    # Organization and account names are case-insensitive even when quoted.
+    organization, account, name = parts
+    return organization.upper(), account.upper(), name
+
+
+class _PrimaryCodec(Codec):
+    """Codec for the name of the primary database."""
+
+    def canonical(self, value: str) -> tuple[str, ...]:
+        return _parse_primary(value)
+
+    def read(self, raw: object) -> object:
+        try:
+            return UNKNOWN if raw is None else _parse_primary(str(raw))
+        except InvalidName:
+            return UNKNOWN
+
+
+def _observe_primary(observation: Observation) -> object:
+    row = find_local_row(observation)
+    # The primary is unknown if the role cannot see the row.
+    return UNKNOWN if row is None or isinstance(row, Unknown) or is_primary(row) else row.get("primary")
+
+
+def _replica_clause(value: str) -> Sql:
+    return sql.sql("AS REPLICA OF {name}", name=sql.identifier(*_parse_primary(value)))
+
+
+class SecondaryDatabaseSpec(ContainerSpec):
+    """A replica of another account's database, which can only be read. It has what the primary had when it was last
+    refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from a task."""
+
+    name: Name = object_name()
+    """The database's name as it is stored: case kept, never folded. The primary's own name keeps views in it whole."""
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
+    """Without Fail-safe, and with at most one day of Time Travel."""
+    as_replica_of: str = prop(
+        "AS REPLICA OF",
+        observe=_observe_primary,
+        codec=_PrimaryCodec(),
+        clause=_replica_clause,
+        position=ClausePosition.AFTER_NAME,
+        details=tuple(REPLICATION_QUERIES),
+        reset=KEEP,
+        recreate_when=operator.ne,
+        check=_parse_primary,
+        required=True,
+        min_length=1,
+        max_length=1024,
+    )
+    """The primary database, as ORGANIZATION.ACCOUNT.DATABASE with parts quoted where they must be. Its account must
+    allow this one: ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS."""
+    comment: str | None = comment()
+    """A note for people."""
+    refresh: str | None = custom(
+        alter=lambda replica, _desired, _observed: (replica.alter(sql.keywords("REFRESH")),),
+        reset=KEEP,
+        min_length=1,
+        max_length=256,
+    )
+    """Any text, such as a date: the replica is refreshed when it is first set, and whenever it changes. A statement may
+    run for 60 seconds; leave what takes longer to a task."""
+
+
+def _unmanageable_reason(observation: Observation) -> str | None:
+    row = find_local_row(observation)
+    if row is None or isinstance(row, Unknown) or not is_primary(row):
+        return None
+    return (
+        "was promoted and is a primary database now, so that it is left alone. Promote the other one again, or set "
+        "deletionPolicy to Orphan, delete this resource, and declare a Database that adopts it"
+    )
+
+
+def _drop_veto(observation: Observation) -> str | None:
+    """Return the reason not to drop the database, or None if it is confirmed to be a replica.
+
+    A database that may have been promoted could hold the only copy of its data.
+    """
+    row = find_local_row(observation)
+    if row is None or isinstance(row, Unknown):
+        return (
+            "isn't told to be a replica any more by SHOW REPLICATION DATABASES, so that it is left alone. Let the role "
+            "see its row there, or set deletionPolicy to Orphan"
+        )
+    return _unmanageable_reason(observation)
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
+    row = find_local_row(observation)
+    if row is None or isinstance(row, Unknown):
+        return "it is no replica"
+    return "it is a primary database" if is_primary(row) else None
+
+
+def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
+    primary = _PrimaryCodec().read(spec.as_replica_of)
+    if isinstance(primary, tuple) and primary[-1] != spec.name:
+        return (f"views in it that name database {primary[-1]!r} won't find that here", *telemetry_warnings(spec))
+    return telemetry_warnings(spec)
+
+
+SECONDARY_DATABASE = Kind(
+    spec=SecondaryDatabaseSpec,
+    domain=Domain.ACCOUNT,
+    object_type="DATABASE",
+    level=Scope.ACCOUNT,
+    holds_data=True,
+    history=True,
+    short_names=("secdb",),
+    parameters=True,
+    privileges=CONTAINER_PRIVILEGES,
+    rules=CONTAINER_RULES,
+    details=REPLICATION_QUERIES,
+    content=database.DATABASE.content,
+    disowned=_unmanageable_reason,
+    spared=_drop_veto,
+    adoptable=_adoption_blocker,
+    adoption_details=frozenset(REPLICATION_QUERIES),
+    advice=_warnings,
+)

@@ -1,0 +1,149 @@
+"""The Share kind: an outbound share."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
+from typing import Annotated
+
+from pydantic import Field, StringConstraints
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain, only_when
+from freehold.base import sql
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.codecs import Boolean, Codec
+from freehold.snowflake.model.fields import comment, items, object_name, prop, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
+
+_MAX_LISTED_ACCOUNTS = 3
+"""Maximum number of consumer accounts that SHOW SHARES lists per share."""
+
+
+class _AccountsCodec(Codec):
+    """Codec for case-insensitive ORGANIZATION.ACCOUNT names. An observed string explains why accounts cannot be set."""
+
+    def canonical(self, value: Collection[str]) -> frozenset[str]:
+        return frozenset(each.upper() for each in value)
+
+    def read(self, raw: object) -> object:
+        if isinstance(raw, str):
+            return raw
+        listed = (each.strip() for each in str(raw[0] or "").split(",")) if isinstance(raw, tuple) else ()
+        return self.canonical([each for each in listed if "." in each and " " not in each])
+
+
+def _observe_accounts(observation: Observation) -> object:
+    row = observation.row
+    if row.get("listing_global_name"):
+        return "are told by the listing that the share is in: leave them to that"
+    if not row.get("database_name"):
+        return "can't have the share before it has a database: grant it USAGE on one, by a GrantPrivilegesToShare"
+    return (row.get("to"),)
+
+
+def _diff_accounts(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection[str]) -> Iterator[ItemDiff]:
+    """Yield the accounts to add and remove. Changes are incremental so that existing consumers never lose access."""
+    desired = {each.upper(): each for each in spec.accounts or ()}
+    if isinstance(observed, str):
+        if desired:
+            message, _, remedy = observed.partition(": ")
+            yield ItemDiff("", frozenset(desired), None, Change.REPORT_ONLY, message=message, remedy=remedy)
+        return
+    applied = {name.upper(): name for name in (each[9:-1] for each in tracked if each.startswith("accounts["))}
+    # If SHOW may have truncated the list, assume that previously added accounts are still present.
+    current = observed | applied.keys() if len(observed) >= _MAX_LISTED_ACCOUNTS else observed
+    restrictions = spec.share_restrictions
+    for account in sorted(desired.keys() - current):
+        yield _account_diff(account, "ADD ACCOUNTS =", desired, restrictions=restrictions)
+    for account in sorted(current - desired.keys()):
+        yield _account_diff(account, "REMOVE ACCOUNTS =", {**applied, account: applied.get(account, account)})
+
+
+def _account_diff(
+    account: str, verb: str, spellings: Mapping[str, str], *, restrictions: bool | None = None
+) -> ItemDiff:
+    """Return the diff that adds or removes an account, labeled with the manifest's spelling."""
+    clause = sql.identifier(*account.split("."))
+    if restrictions is not None:
+        clause = sql.sql("{account} SHARE_RESTRICTIONS = {on}", account=clause, on=sql.boolean(restrictions))
+    added = verb.startswith("ADD")
+    return ItemDiff(
+        f"[{spellings[account]}]",
+        account if added else None,
+        None if added else account,
+        actions=(AlterAction(verb, clause, separate_statement=restrictions is not None),),
+        message="is missing" if added else "is too much",
+    )
+
+
+class ShareSpec(SnowflakeSpec):
+    """A share of this account, by which others read what is granted to it. Its objects are GrantPrivilegesToShares."""
+
+    name: Name = object_name()
+    """The share's name as it is stored: case kept, never folded."""
+    secure_objects_only: bool | None = prop(
+        "SECURE_OBJECTS_ONLY",
+        show="secure_objects_only",
+        codec=Boolean(),
+        reset=KEEP,
+        recreate_when=lambda old, new: (old is False) != (new is False),
+    )
+    """Whether only secure views may be in it, as is the default. It is decided when the share is made."""
+    comment: str | None = comment()
+    """A note for people."""
+    accounts: list[AccountIdentifier] | None = items(
+        str,
+        diff=_diff_accounts,
+        codec=_AccountsCodec(),
+        observe=_observe_accounts,
+        source="show.to",
+        details=(),
+        default=None,
+        max_length=1000,
+    )
+    """All accounts that may use it, as ORGANIZATION.ACCOUNT; others are taken off. They are added once the share has a
+    database, which is looked for at every resync."""
+    share_restrictions: bool | None = Field(default=None)
+    """Set to false to add accounts of a lower edition to a share of a Business Critical account, which takes the
+    privilege OVERRIDE SHARE RESTRICTIONS."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _validate(spec: ShareSpec) -> Iterator[str]:
+    counts = Counter(each.upper() for each in spec.accounts or ())
+    if duplicates := [each for each, count in counts.items() if count > 1]:
+        yield f"spec.accounts: {duplicates[0]} is listed twice: take one out"
+
+
+SHARE = Kind(
+    spec=ShareSpec,
+    domain=Domain.ACCOUNT,
+    object_type="SHARE",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    create_or_alter=True,
+    shown_to_all_seeing=False,
+    shown_with="IMPORT SHARE",
+    # An inbound share can have the same name.
+    shown_among=lambda row: row.get("kind") == "OUTBOUND",
+    # SHOW SHARES does not list every consumer account.
+    content=(
+        DropBlocker(
+            lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),
+            name=lambda row: f"account {row['grantee_name']}",
+            remedy="it would lose what it reads at once, so remove it from accounts first",
+            complete=True,
+        ),
+    ),
+    privileges={"MANAGE SHARE TARGET": "accounts"},
+    faults=lambda spec: tuple(_validate(spec)),
+    rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions is about accounts: add these"),),
+)

@@ -1,0 +1,147 @@
+"""The SharedDatabase kind: a database created from another account's share or listing."""
+
+from __future__ import annotations
+
+import re
+from typing import Literal
+
+from pydantic import Field
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain, exactly_one
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, ContainerSpec
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import comment, object_name, prop, tags, unsupported
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Change, ClausePosition, Property, spec_fields
+from freehold.snowflake.model.references import Scope
+
+_NO_EFFECT_MESSAGE = "it has no effect on what belongs to another account: leave it out"
+_REVOKED = "<revoked>"
+"""The origin that SHOW DATABASES reports after the provider revokes the share."""
+
+
+_ACCOUNT_PATTERN = re.compile("[A-Z0-9_]+")
+
+
+def _parse_share(text: str) -> tuple[str, ...]:
+    """Parse ORGANIZATION.ACCOUNT.SHARE or LOCATOR.SHARE.
+
+    Raises:
+        InvalidName: The string has neither form.
+    """
+    parts = split(text)
+    if len(parts) not in (2, 3):
+        raise InvalidName(f"a share is named as ORGANIZATION.ACCOUNT.SHARE: {text!r}")
+    if not all(_ACCOUNT_PATTERN.fullmatch(part) for part in parts[:-1]):
+        raise InvalidName(f"organizations and accounts have letters, digits and underscores alone: {text!r}")
+    return parts
+
+
+class _ShareCodec(Codec):
+    """Codec for the source share. SHOW reports it only some time after the database is created."""
+
+    def canonical(self, value: str) -> tuple[str, ...]:
+        return _parse_share(value)
+
+    def read(self, raw: object) -> object:
+        return UNKNOWN if raw in (None, "", _REVOKED) else split(str(raw))
+
+    def matches(self, desired: tuple[str, ...], observed: object) -> bool:
+        """Compare share names. If only one side uses an account locator, compare only the last part."""
+        if not isinstance(observed, tuple):
+            return True
+        return desired[-1:] == observed[-1:] if len(desired) != len(observed) else desired == observed
+
+
+def _from_share_clause(value: str) -> Sql:
+    return sql.sql("FROM SHARE {name}", name=sql.identifier(*_parse_share(value)))
+
+
+class SharedDatabaseSpec(ContainerSpec):
+    """A database that another account offers by a share: it can only be read, and keeps all but its comment."""
+
+    name: Name = object_name()
+    """The database's name as it is stored: case kept, never folded."""
+    from_share: str | None = prop(
+        "FROM SHARE",
+        show="origin",
+        codec=_ShareCodec(),
+        clause=_from_share_clause,
+        position=ClausePosition.AFTER_NAME,
+        check=_parse_share,
+        min_length=1,
+        max_length=1024,
+    )
+    """The share, as ORGANIZATION.ACCOUNT.SHARE; the older form LOCATOR.SHARE is understood. A share makes one database
+    in an account."""
+    from_listing: str | None = Field(
+        default=None,
+        json_schema_extra=Property(
+            sql="FROM LISTING",
+            operator=" ",
+            position=ClausePosition.AFTER_NAME,
+            change=Change.IDENTITY,
+            create_only=True,
+        ),
+        min_length=1,
+        max_length=1024,
+    )
+    """Global name of a listing, such as GZTSZ290BVA2; no parameter or comment goes with it. Snowflake doesn't tell it
+    afterwards, so that a database which is adopted may be from any share."""
+    data_retention_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
+    """Has no effect here."""
+    max_data_extension_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
+    """Has no effect here."""
+    metric_level: Literal["ALL", "NONE"] | None = unsupported(_NO_EFFECT_MESSAGE)
+    """Has no effect here."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _pending_reason(observation: Observation) -> str | None:
+    """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
+    origin = observation.row.get("origin")
+    if origin == _REVOKED:
+        return "can't be read any more, since the account that it comes from has withdrawn the share: ask who runs that"
+    return None if origin else "can't be read yet, since Snowflake doesn't tell its share so far"
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
+    # Replicas and applications also have an origin, but they hold local data that a DROP would destroy.
+    if observation.row.get("origin") and observation.row.get("kind") in (None, "IMPORTED DATABASE"):
+        return None
+    return "it isn't made from a share"
+
+
+def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
+    return tuple(
+        f"spec.{each.name}: CREATE DATABASE ... FROM LISTING takes nothing else: leave it out"
+        for each in spec_fields(SharedDatabaseSpec)
+        if spec.from_listing and each.property.managed and each.value(spec) is not None
+    )
+
+
+SHARED_DATABASE = Kind(
+    spec=SharedDatabaseSpec,
+    domain=Domain.ACCOUNT,
+    object_type="DATABASE",
+    level=Scope.ACCOUNT,
+    # The data belongs to the provider account and survives a drop.
+    holds_data=False,
+    short_names=("sdb",),
+    parameters=True,
+    privileges={"IMPORT SHARE": "", "IMPORT LISTING": "fromListing", **CONTAINER_PRIVILEGES},
+    alterable=frozenset({"comment"}),
+    rules=(exactly_one("fromShare", "fromListing"),),
+    faults=_validate,
+    unready=_pending_reason,
+    adoptable=_adoption_blocker,
+)

@@ -1,0 +1,184 @@
+"""Signature and body fields, validation and drop blocker shared by masking and row access policies."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Protocol
+
+from freehold.api.common import Name
+from freehold.api.model import Model
+from freehold.base import sql
+from freehold.base.identifiers import needs_quotes, qualified, quote
+from freehold.base.sql import Sql
+from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.codecs import Codec, DataTypeCodec
+from freehold.snowflake.model.fields import checked, clause
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Change, ClausePosition, Target
+from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.datatypes import DataType
+
+DETAIL = "describe"
+"""Key of the DESCRIBE query among a policy's detail queries."""
+
+
+class Argument(Model):
+    """An argument of a policy."""
+
+    name: Name
+    """Its name as it is stored. The body names one in lower case, or with blanks, in double quotes."""
+    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
+    """Its data type."""
+
+
+@dataclass(frozen=True, slots=True)
+class Signature:
+    """Argument names and types, in order."""
+
+    arguments: tuple[tuple[str, DataType], ...]
+
+    def __str__(self) -> str:
+        return f"({', '.join(f'{name} {type_}' for name, type_ in self.arguments)})"
+
+    def matches_described(self, text: str) -> bool:
+        """Return whether DESCRIBE output matches. Names may be quoted. Length, precision and scale are ignored."""
+        pattern = ", ".join(f"(?:{re.escape(quote(name))}|{re.escape(name)}) +(.+?)" for name, _ in self.arguments)
+        match = re.fullmatch(rf"\s*\(\s*{pattern}\s*\)\s*", text)
+        return match is not None and all(
+            type_.signature == datatypes.parse_observed(printed).signature
+            for (_, type_), printed in zip(self.arguments, match.groups(), strict=True)
+        )
+
+
+class _SignatureCodec(Codec):
+    def canonical(self, value: Sequence[Argument]) -> Signature:
+        return Signature(tuple((each.name, datatypes.parse_observed(each.type)) for each in value))
+
+    def read(self, raw: object) -> str:
+        return str(raw)
+
+    def matches(self, desired: Signature, observed: str) -> bool:
+        return desired.matches_described(observed)
+
+
+def signature(return_type: str = "") -> Any:
+    """Declare the signature field, which ALTER cannot change.
+
+    Args:
+        return_type: Fixed return type of the policy kind. Empty if a separate field sets it.
+    """
+
+    def write(arguments: Sequence[Argument]) -> Sql:
+        declared = [
+            sql.join((sql.identifier(each.name), sql.keywords(datatypes.parse(each.type).ddl))) for each in arguments
+        ]
+        suffix = sql.keywords(f" RETURNS {return_type}" if return_type else "")
+        return sql.sql("AS ({all}){ending}", all=sql.join(declared, ", "), ending=suffix)
+
+    return clause(
+        "AS",
+        render=write,
+        change=Change.RECREATE,
+        codec=_SignatureCodec(),
+        observe=composite_fields.detail_column(DETAIL, "signature"),
+        source="describe.signature",
+        position=ClausePosition.AFTER_NAME,
+        details=(DETAIL,),
+        required=True,
+        min_length=1,
+        max_length=100,
+    )
+
+
+def returns() -> Any:
+    """Declare the return type field, which defaults to the type of the first argument. ALTER cannot change it."""
+    codec = DataTypeCodec()
+    return clause(
+        "RETURNS",
+        render=lambda value: sql.sql("RETURNS {type}", type=codec.render(value)),
+        change=Change.RECREATE,
+        codec=codec,
+        observe=composite_fields.detail_column(DETAIL, "return_type"),
+        source="describe.return_type",
+        position=ClausePosition.AFTER_NAME,
+        details=(DETAIL,),
+        check=datatypes.parse_without_collation,
+        derived=lambda spec: spec.return_data_type or spec.signature[0].type,
+        min_length=1,
+        max_length=1024,
+    )
+
+
+def body(*clauses: str) -> Any:
+    """Declare the body field.
+
+    Args:
+        clauses: Keywords of the `KEYWORD = value` clauses that can follow the body in CREATE.
+    """
+    return composite_fields.sql_fragment(
+        "->",
+        check=partial(lexer.check_expression, clauses=clauses),
+        observe=composite_fields.detail_column(DETAIL, "body"),
+        source="describe.body",
+        alter="SET BODY ->",
+        details=(DETAIL,),
+        required=True,
+        # A body can contain salts and tokenization keys.
+        quotable=False,
+        max_length=65_536,
+    )
+
+
+class HasSignature(Protocol):
+    """A spec with a policy signature."""
+
+    @property
+    def signature(self) -> list[Argument]: ...
+
+
+def signature_errors(spec: HasSignature) -> tuple[str, ...]:
+    """Return a validation error for each duplicate argument name."""
+    names = [each.name for each in spec.signature]
+    return tuple(
+        f"spec.signature[{index}].name: {name} is another argument's name, too"
+        for index, name in enumerate(names)
+        if name in names[:index]
+    )
+
+
+def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
+    """Return a warning for each argument name that the body must double-quote."""
+    return tuple(
+        f"spec.signature[{index}].name {each.name!r} is stored as written: the body must put it in double quotes"
+        for index, each in enumerate(spec.signature)
+        if needs_quotes(each.name)
+    )
+
+
+def _references_query(target: Target) -> Sql:
+    return sql.sql(
+        "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => {name}))",
+        database=sql.identifier(target.parts[0]),
+        name=sql.literal(target.name.text),
+    )
+
+
+def _format_reference(row: Row) -> str:
+    parts = (row.get(f"ref_{part}_name") for part in ("database", "schema", "entity"))
+    column = row.get("ref_column_name")
+    entity = f"{str(row.get('ref_entity_domain')).lower()} {qualified(str(each) for each in parts if each)}"
+    return f"column {quote(str(column))} of {entity}" if column else entity
+
+
+ATTACHMENT_BLOCKER = DropBlocker(
+    _references_query,
+    name=_format_reference,
+    remedy="take it off these first, then it is dropped",
+    enforced_by_snowflake=True,
+    forceable=False,
+)
+"""Drop blocker for the objects that a policy is attached to. Snowflake does not drop an attached policy."""

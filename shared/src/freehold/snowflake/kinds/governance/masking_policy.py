@@ -1,0 +1,77 @@
+"""The MaskingPolicy kind."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import orjson
+
+from freehold.api.resource import Domain
+from freehold.snowflake.kinds.governance import _policy_body
+from freehold.snowflake.kinds.governance._policy_body import Argument
+from freehold.snowflake.model.fields import clause, comment, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql import datatypes
+from freehold.snowflake.sql.datatypes import InvalidDataType
+
+_EXEMPT = "EXEMPT_OTHER_POLICIES"
+
+
+def _observe_exempt(observation: Observation) -> object:
+    """Observe EXEMPT_OTHER_POLICIES in the `options` column, which is a JSON object or empty."""
+    options = observation.row.get("options", UNKNOWN)
+    if options is UNKNOWN:
+        return UNKNOWN
+    try:
+        parsed = orjson.loads(str(options or "{}"))
+    except ValueError:
+        return UNKNOWN
+    return parsed.get(_EXEMPT, False) if isinstance(parsed, dict) else UNKNOWN
+
+
+class MaskingPolicySpec(InSchemaSpec):
+    """An expression that stands in for the values of columns, for those who may not see them."""
+
+    signature: list[Argument] = _policy_body.signature()
+    """Its arguments: first the value that it masks, then values of further columns that it decides by."""
+    return_data_type: str | None = _policy_body.returns()
+    """Type of the masked value. By default that of the first argument, which it must agree with but for its length."""
+    body: str = _policy_body.body("COMMENT", _EXEMPT)
+    """The expression that is shown in place of the value."""
+    comment: str | None = comment()
+    """A note for people."""
+    exempt_other_policies: bool | None = clause(
+        _EXEMPT, change=Change.RECREATE, observe=_observe_exempt, source="show.options", server_default=False
+    )
+    """Whether row access policies and other masking policies may refer to columns that it masks."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:
+    """Return validation errors. Invalid data types are reported by the field checks instead."""
+    errors = _policy_body.signature_errors(spec)
+    with suppress(InvalidDataType):
+        masked, returned = datatypes.parse(spec.signature[0].type), datatypes.parse(spec.return_data_type or "")
+        if masked.signature != returned.signature:
+            return (*errors, f"spec.returnDataType: a policy that masks {masked} returns no {returned}")
+    return errors
+
+
+MASKING_POLICY = Kind(
+    spec=MaskingPolicySpec,
+    domain=Domain.SCHEMA,
+    object_type="MASKING POLICY",
+    level=Scope.SCHEMA,
+    holds_data=False,
+    short_names=("mp",),
+    rules=IN_SCHEMA_RULES,
+    details={_policy_body.DETAIL: Target.describe},
+    content=(_policy_body.ATTACHMENT_BLOCKER,),
+    faults=_validate,
+    advice=_policy_body.signature_warnings,
+)

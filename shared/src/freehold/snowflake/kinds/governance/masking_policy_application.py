@@ -1,0 +1,195 @@
+"""The MaskingPolicyApplication kind, which attaches a masking policy to a column."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from typing import Any, Literal
+
+from pydantic import Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.base import sql
+from freehold.base.identifiers import split, split_in_schema
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import object_name, prop, qualified_name, ref, unsupported
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
+from freehold.snowflake.model.property import KEEP, Change, Property, Target
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+
+_MASKING = "MASKING POLICY"
+_POLICY_COLUMN = "policy name"
+"""DESCRIBE column that names the policy attached directly to a column.
+
+Only POLICY_REFERENCES, which requires a warehouse, reports the USING columns.
+"""
+
+
+class _PolicyNameCodec(Codec):
+    """Codec for a qualified policy name in any spelling."""
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return split(str(value))
+
+
+class _ColumnsCodec(Codec):
+    """Codec for the ordered list of USING columns."""
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(value)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _observe_using(observation: Observation) -> object:
+    rows = (observation.details or {}).get(column_policies.DETAIL)
+    if rows is None:
+        return UNKNOWN
+    column = str(observation.row["name"])
+    policy = column_policies.find_policy(rows, _MASKING, column)
+    return (column,) if policy is None or policy.columns is None else policy.columns
+
+
+class MaskingPolicyApplicationSpec(SnowflakeSpec):
+    """The masking policy of one column, which has one at most. A Table or View whose columns name policies themselves
+    is another way to the same: use one of the two for a column."""
+
+    policy_name: str | None = prop(
+        _MASKING, show=_POLICY_COLUMN, codec=_PolicyNameCodec(), check=split_in_schema, min_length=1, max_length=1024
+    )
+    """The policy by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME. Another one takes its place in one
+    statement, so that the column is never bare."""
+    policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy_name", qualified=True)
+    """The MaskingPolicy, in place of its name."""
+    object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = Field(
+        default="TABLE", json_schema_extra=Property(change=Change.IDENTITY)
+    )
+    """What has the column. The policy of a materialized view is given when that is made."""
+    table_name: str | None = qualified_name(split_in_schema)
+    """The table or view by its fully-qualified name: DATABASE.SCHEMA.NAME."""
+    table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
+    """The Table, in place of its name."""
+    view_ref: Reference | None = ref("View", resolves_to="table_name", parent=True, qualified=True)
+    """The View, in place of its name, with objectType VIEW."""
+    column_name: Name = object_name()
+    """Stored name of the column."""
+    using_columns: list[Name] | None = prop(
+        "USING",
+        observe=_observe_using,
+        codec=_ColumnsCodec(),
+        reset=KEEP,
+        details=(column_policies.DETAIL,),
+        min_length=1,
+        max_length=100,
+    )
+    """Columns that the policy is given, the masked one first. By default the masked one alone."""
+    force: bool | None = unsupported(
+        "a policy of Freehold's own is replaced anyway, and anybody else's never: leave it out"
+    )
+    """Replace a policy."""
+
+
+def _bindings(spec: MaskingPolicyApplicationSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    parts = yield from resolve_field(spec, "table_name", namespace, kinds)
+    relation = (spec.object_type, bindings.object_part("TABLE", *parts)[1])
+    return (bindings.attachment(_MASKING, bindings.column(relation, spec.column_name)),)
+
+
+def _relation(binding: Binding) -> tuple[str, Target]:
+    """Return the ALTER and DESCRIBE keyword and the target of the table or view that contains the column."""
+    holder = bindings.parse_attachment_target(binding)
+    if holder.name is None:
+        raise TypeError(f"{binding} is of no column")
+    keyword = "TABLE" if holder.type == "EXTERNAL TABLE" else holder.type
+    return keyword, Target(keyword, holder.name.parts)
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    _, relation = _relation(binding)
+    column = bindings.parse_attachment_target(binding).column or ""
+    return ListQuery(sql.sql("DESCRIBE {type} {name}", type=relation.type, name=relation.name), "name", (column,))
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    return row["name"] == bindings.parse_attachment_target(binding).column and bool(row.get(_POLICY_COLUMN))
+
+
+def _alter(binding: Binding, clause: Sql) -> Sql:
+    _, relation = _relation(binding)
+    column = sql.identifier(bindings.parse_attachment_target(binding).column or "")
+    return relation.alter(sql.sql("ALTER COLUMN {column} {clause}", column=column, clause=clause))
+
+
+def _policy_clause(spec: Any) -> Sql:
+    policy = AttachedPolicy(split(spec.policy_name), tuple(spec.using_columns or ()))
+    return column_policies.clause(_MASKING, policy, "USING")
+
+
+def _set(binding: Binding, spec: Any) -> Sql:
+    return _alter(binding, sql.sql("SET {policy}", policy=_policy_clause(spec)))
+
+
+def _replace(binding: Binding, spec: Any) -> Sql:
+    return _alter(binding, sql.sql("SET {policy} FORCE", policy=_policy_clause(spec)))
+
+
+def _unset(binding: Binding, _force: bool) -> Sql:
+    return _alter(binding, sql.keywords(f"UNSET {_MASKING}"))
+
+
+def _references_query(target: Target) -> Sql:
+    if target.binding is None:
+        raise TypeError(f"{target} is no slot")
+    keyword, relation = _relation(target.binding)
+    # POLICY_REFERENCES uses the domain TABLE for all table types.
+    return column_policies.references_query(Target("VIEW" if keyword == "VIEW" else "TABLE", relation.parts))
+
+
+def _validate(spec: MaskingPolicyApplicationSpec) -> Iterator[str]:
+    if spec.using_columns and spec.using_columns[0] != spec.column_name:
+        yield (
+            f"spec.usingColumns: the first column is the masked one, {spec.column_name}, and not "
+            f"{spec.using_columns[0]}: list it first"
+        )
+    if duplicates := [each for each, count in Counter(spec.using_columns or ()).items() if count > 1]:
+        yield f"spec.usingColumns: {duplicates[0]} is listed twice: take one out"
+
+
+MASKING_POLICY_APPLICATION = Kind(
+    spec=MaskingPolicyApplicationSpec,
+    domain=Domain.SCHEMA,
+    object_type="MASKING POLICY APPLICATION",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("mpa",),
+    slots=_bindings,
+    privileges={"APPLY MASKING POLICY": ""},
+    filling=BindingStatements(
+        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("policy_name",), refill=_replace
+    ),
+    details={column_policies.DETAIL: _references_query},
+    rules=(
+        exactly_one("policyName", "policyRef"),
+        exactly_one("tableName", "tableRef", "viewRef"),
+        Rule(
+            "!has(self.viewRef) || self.objectType == 'VIEW'",
+            "viewRef points at a View: set objectType to VIEW",
+            "objectType",
+        ),
+        Rule(
+            "!has(self.tableRef) || self.objectType == 'TABLE'",
+            "tableRef points at a Table: set objectType to TABLE, or use tableName",
+            "objectType",
+        ),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+)

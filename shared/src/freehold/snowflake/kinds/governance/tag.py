@@ -1,0 +1,335 @@
+"""The Tag kind."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from typing import Annotated, Any, Literal
+
+import orjson
+from pydantic import StringConstraints
+
+from freehold.api.common import Reference
+from freehold.api.resource import Domain, Rule, at_most_one
+from freehold.base import sql
+from freehold.base.identifiers import split, split_in_schema
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
+from freehold.snowflake.model.codecs import Choice, Codec
+from freehold.snowflake.model.fields import comment, diffed, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
+from freehold.snowflake.model.property import (
+    FOREIGN_VALUE_REMEDY,
+    AlterAction,
+    Change,
+    ClausePosition,
+    ItemDiff,
+    Target,
+)
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+
+TagValue = Annotated[str, StringConstraints(min_length=1, max_length=256)]
+"""A tag value."""
+
+Propagate = Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"]
+
+_SEQUENCE = "ALLOWED_VALUES_SEQUENCE"
+_NO_PROPAGATION = "NONE"
+_POLICIES_FIELD = "maskingPolicies"
+
+_PLACEHOLDER = "freehold:none"
+"""Temporary allowed value. Snowflake can only produce an empty list by dropping the last value."""
+
+
+class _AllowedValuesCodec(Codec):
+    """Codec for the ordered allowed values, which SHOW prints as JSON. None means that any value is allowed."""
+
+    def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
+        return tuple(value)
+
+    def read(self, raw: object) -> tuple[str, ...] | None:
+        return None if raw in (None, "") else tuple(map(str, orjson.loads(str(raw))))
+
+
+class _NoAllowedValuesCodec(_AllowedValuesCodec):
+    """Codec for noAllowedValues, a boolean that is observed from the same column."""
+
+    def canonical(self, value: Any) -> Any:
+        return value if isinstance(value, bool) else super().canonical(value)
+
+
+def _literal_list(values: Sequence[str]) -> Sql:
+    return sql.join(map(sql.literal, values), ", ")
+
+
+def _allowed_values_clause(values: Sequence[str]) -> Sql | None:
+    return sql.sql("ALLOWED_VALUES {values}", values=_literal_list(values)) if values else None
+
+
+def _allowed_values_action(verb: str, values: Sequence[str]) -> AlterAction:
+    return AlterAction(f"{verb} ALLOWED_VALUES", _literal_list(values))
+
+
+_ALLOW_ANY_VALUE = AlterAction("UNSET", sql.keywords("ALLOWED_VALUES"))
+
+
+def _diff_allowed_values(spec: Any, observed: tuple[str, ...] | None, _tracked: Collection[str]) -> Iterator[ItemDiff]:
+    desired = spec.allowed_values
+    if desired is None:
+        if observed is not None and not spec.no_allowed_values:
+            yield ItemDiff("", None, observed, actions=(_ALLOW_ANY_VALUE,))
+        return
+    if observed is not None and (
+        sorted(desired) == sorted(observed) if spec.on_conflict != _SEQUENCE else desired == list(observed)
+    ):
+        return
+    kept = [each for each in observed or () if each in desired]
+    added = [each for each in desired if each not in kept]
+    removed = [each for each in observed or () if each not in desired]
+    if spec.on_conflict == _SEQUENCE and [*kept, *added] != desired:
+        actions = [_allowed_values_action("SET", desired)]
+    else:
+        # Add before dropping so that the list is never empty in between.
+        actions = [_allowed_values_action(verb, items) for verb, items in (("ADD", added), ("DROP", removed)) if items]
+    yield ItemDiff("", tuple(desired), observed, actions=tuple(actions))
+
+
+def _diff_no_allowed_values(
+    spec: Any, observed: tuple[str, ...] | None, _tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    desired = spec.no_allowed_values
+    if not desired:
+        if observed == () and spec.allowed_values is None:
+            yield ItemDiff("", desired, True, actions=(_ALLOW_ANY_VALUE,))
+    elif observed is None:
+        add_then_drop = (_allowed_values_action("ADD", [_PLACEHOLDER]), _allowed_values_action("DROP", [_PLACEHOLDER]))
+        yield ItemDiff("", desired, False, actions=add_then_drop)
+    elif observed:
+        yield ItemDiff("", desired, False, actions=(_allowed_values_action("DROP", observed),))
+
+
+class _PropagateCodec(Choice):
+    def read(self, raw: object) -> Any:
+        return _NO_PROPAGATION if raw in (None, "") else self.canonical(str(raw))
+
+
+def _propagation_clauses(spec: Any) -> Sql | None:
+    """Build the PROPAGATE clause together with ON_CONFLICT, which a SET without it would clear."""
+    if spec.propagate in (None, _NO_PROPAGATION):
+        return None
+    parts = [_propagate_clause(spec.propagate), spec.on_conflict and _on_conflict_clause(spec.on_conflict)]
+    return sql.join([each for each in parts if each])
+
+
+def _propagate_clause(value: str) -> Sql | None:
+    return None if value == _NO_PROPAGATION else sql.sql("PROPAGATE = {value}", value=sql.keywords(value))
+
+
+def _on_conflict_clause(value: str) -> Sql:
+    on_conflict = sql.keywords(value) if value == _SEQUENCE else sql.literal(value)
+    return sql.sql("ON_CONFLICT = {rule}", rule=on_conflict)
+
+
+def _propagation_action(spec: Any) -> AlterAction:
+    clauses = _propagation_clauses(spec)
+    return AlterAction("SET", clauses) if clauses else AlterAction("UNSET", sql.keywords("PROPAGATE"))
+
+
+def _diff_propagate(spec: Any, observed: str, _tracked: Collection[str]) -> Iterator[ItemDiff]:
+    if (spec.propagate or _NO_PROPAGATION) != observed:
+        yield ItemDiff("", spec.propagate, observed, actions=(_propagation_action(spec),))
+
+
+def _diff_on_conflict(spec: Any, observed: str | None, _tracked: Collection[str]) -> Iterator[ItemDiff]:
+    if spec.on_conflict != observed:
+        yield ItemDiff("", spec.on_conflict, observed, actions=(_propagation_action(spec),))
+
+
+class _PoliciesCodec(Codec):
+    """Codec for a set of masking policies."""
+
+    def canonical(self, value: Sequence[str]) -> frozenset[AttachedPolicy]:
+        return frozenset(AttachedPolicy(split(each)) for each in value)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+    def parts(self, value: Sequence[str], /) -> Iterator[tuple[str, str]]:
+        # Track each policy by name to distinguish it from policies that others attached.
+        return ((str(AttachedPolicy(split(each))), each) for each in value)
+
+
+def _observe_policies(observation: Observation) -> object:
+    rows = (observation.details or {}).get(column_policies.DETAIL)
+    return (
+        UNKNOWN
+        if rows is None
+        else frozenset(AttachedPolicy(each.parts) for each in column_policies.policies_of_type(rows, "MASKING POLICY"))
+    )
+
+
+def _is_managed_policy(policy: AttachedPolicy, tracked: Collection[str]) -> bool:
+    """Return whether this resource attached the policy."""
+    return f"{_POLICIES_FIELD}.{policy}" in tracked
+
+
+def _diff_policies(spec: Any, observed: frozenset[AttachedPolicy], tracked: Collection[str]) -> Iterator[ItemDiff]:
+    desired = _PoliciesCodec().canonical(spec.masking_policies or ())
+    added, extra = desired - observed, observed - desired
+    removed = frozenset(each for each in extra if _is_managed_policy(each, tracked))
+    if foreign := sorted(map(str, extra - removed)) if desired else ():
+        message = f"holds {', '.join(foreign)} as well"
+        yield ItemDiff("", desired, observed, change=Change.REPORT_ONLY, message=message, remedy=FOREIGN_VALUE_REMEDY)
+    # A tag has one policy per data type. FORCE replaces the old policy in one statement, so no column is unmasked in
+    # between. Leftover policies are unset after the next observation. FORCE is never used next to a foreign policy.
+    if added:
+        suffix = " FORCE" if removed and not foreign else ""
+        yield ItemDiff(
+            "", desired, observed, actions=(AlterAction("SET", _policy_list(added, suffix), separate_statement=True),)
+        )
+    elif removed:
+        yield ItemDiff(
+            "",
+            desired or None,
+            observed,
+            actions=(AlterAction("UNSET", _policy_list(removed), separate_statement=True),),
+        )
+
+
+def _detach_policies(target: Target, rows: tuple[Row, ...], tracked: Collection[str]) -> DetachPlan:
+    """Plan the removal of masking policies, which block DROP TAG (see its "Usage notes" in the Snowflake
+    documentation).
+    """
+    attached = [AttachedPolicy(each.parts) for each in column_policies.policies_of_type(rows, "MASKING POLICY")]
+    if foreign := sorted(str(each) for each in attached if not _is_managed_policy(each, tracked)):
+        return DetachPlan(foreign=tuple(f"masking policy {each}" for each in foreign))
+    return DetachPlan((Step(target.alter(sql.sql("UNSET {those}", those=_policy_list(attached)))),) if attached else ())
+
+
+def _policy_list(items: Collection[AttachedPolicy], suffix: str = "") -> Sql:
+    names = sorted(items, key=lambda each: each.parts)
+    listed = sql.join([column_policies.clause("MASKING POLICY", each) for each in names], ", ")
+    return sql.sql("{listed}{ending}", listed=listed, ending=sql.keywords(suffix))
+
+
+class TagSpec(InSchemaSpec):
+    """A word with values that objects and columns can have, for people and for policies."""
+
+    allowed_values: list[TagValue] | None = diffed(
+        _diff_allowed_values,
+        codec=_AllowedValuesCodec(),
+        observe=column("allowed_values"),
+        source="show.allowed_values",
+        clause=_allowed_values_clause,
+        position=ClausePosition.AFTER_NAME,
+        min_length=1,
+        max_length=5000,
+    )
+    """The values that it can have; any, when this is left out. What has a value that leaves the list keeps it."""
+    no_allowed_values: bool | None = diffed(
+        _diff_no_allowed_values,
+        codec=_NoAllowedValuesCodec(),
+        observe=column("allowed_values"),
+        source="show.allowed_values",
+        clause=lambda value: _allowed_values_clause([_PLACEHOLDER]) if value else None,
+        position=ClausePosition.AFTER_NAME,
+    )
+    """Whether it can have no value at all, so that nobody can set it."""
+    propagate: Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"] | None = diffed(
+        _diff_propagate,
+        codec=_PropagateCodec(quoted=False),
+        observe=column("propagate"),
+        source="show.propagate",
+        clause=_propagate_clause,
+    )
+    """Whether it goes along to what is made from what it is set on. Needs Enterprise Edition. What it has reached keeps
+    it when this changes."""
+    on_conflict: str | None = diffed(
+        _diff_on_conflict,
+        codec=Codec(),
+        observe=column("on_conflict"),
+        source="show.on_conflict",
+        clause=_on_conflict_clause,
+        min_length=1,
+        max_length=256,
+    )
+    """The value where several meet: a text, or ALLOWED_VALUES_SEQUENCE for the one that allowedValues lists first."""
+    masking_policies: list[Annotated[str, StringConstraints(min_length=1, max_length=1024)]] | None = diffed(
+        _diff_policies,
+        codec=_PoliciesCodec(),
+        observe=_observe_policies,
+        source="policies.MASKING POLICY",
+        details=(column_policies.DETAIL,),
+        check=split_in_schema,
+        max_length=50,
+    )
+    """Masking policies of the columns that have the tag, at most one a data type, each by its fully-qualified name.
+    Those that others have set are told and left alone; while there are any, the tag can't be dropped."""
+    masking_policy_refs: list[Reference] | None = ref(
+        "MaskingPolicy", resolves_to="masking_policies", qualified=True, max_length=50
+    )
+    """The MaskingPolicies, in place of their names."""
+    comment: str | None = comment(separate_statement=True)
+    """A note for people."""
+
+
+def _validate(spec: TagSpec) -> Iterator[str]:
+    on_conflict, values = spec.on_conflict, spec.allowed_values
+    if duplicates := [each for each, count in Counter(values or ()).items() if count > 1]:
+        yield f"spec.allowedValues: {duplicates[0]!r} is listed twice: take one out"
+    if on_conflict == _SEQUENCE:
+        if not values:
+            yield f"spec.onConflict: {_SEQUENCE} needs values in allowedValues"
+    elif on_conflict is not None and spec.no_allowed_values:
+        yield f"spec.onConflict: {on_conflict!r} is a value, and noAllowedValues allows none: leave one of them out"
+    elif on_conflict is not None and values and on_conflict not in values:
+        yield f"spec.onConflict: {on_conflict!r} isn't among allowedValues: add it there, or use one of them"
+
+
+def _unset_on_conflict_first(
+    target: Target, _observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+) -> tuple[Step, ...]:
+    """Unset the old ON_CONFLICT value before the allowed values change.
+
+    Snowflake requires it to be an allowed value after every statement (error 391892).
+    """
+    by_field = {each.name: each for each in differences}
+    on_conflict, values = by_field.get("onConflict"), by_field.get("allowedValues")
+    if on_conflict and on_conflict.observed and (values or "noAllowedValues" in by_field):
+        return (Step(target.alter(sql.keywords("UNSET ON_CONFLICT"))), *steps)
+    return steps
+
+
+TAG = Kind(
+    spec=TagSpec,
+    domain=Domain.SCHEMA,
+    object_type="TAG",
+    level=Scope.SCHEMA,
+    # Dropping a tag also removes its values from all objects.
+    holds_data=True,
+    shown_in_pages=False,
+    rules=(
+        *IN_SCHEMA_RULES,
+        at_most_one("maskingPolicies", "maskingPolicyRefs"),
+        Rule(
+            "!has(self.allowedValues) || !has(self.noAllowedValues) || !self.noAllowedValues",
+            "a tag that can have no value has no allowedValues: remove one of the two",
+            "noAllowedValues",
+        ),
+        Rule(
+            f"!has(self.onConflict) || (has(self.propagate) && self.propagate != '{_NO_PROPAGATION}')",
+            "onConflict says what to do where propagated values meet: set propagate",
+            "onConflict",
+        ),
+    ),
+    details={column_policies.DETAIL: column_policies.references_query},
+    cleared=_POLICIES_FIELD,
+    clear=_detach_policies,
+    around_alter=_unset_on_conflict_first,
+    privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},
+    faults=lambda spec: tuple(_validate(spec)),
+)

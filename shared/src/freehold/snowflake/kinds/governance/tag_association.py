@@ -1,0 +1,210 @@
+"""The TagAssociation kind, which sets a tag value on an object or column."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Annotated, Any, Literal, get_args
+
+from freehold.api.common import Name, Reference, ReferenceWithKind
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split, split_in_schema
+from freehold.base.identity import Binding
+from freehold.base.identity import Name as Named
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import object_references
+from freehold.snowflake.kinds.common.grant_statements import SecurableResolver, parse_object_name
+from freehold.snowflake.model import fields
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import immutable, prop, qualified_name, ref
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.bindings import BindingPart
+
+TaggableType = Literal[
+    "ACCOUNT", "ALERT", "COLUMN", "DATABASE", "DATABASE ROLE", "DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE",
+    "FUNCTION", "ICEBERG TABLE", "INTEGRATION", "MASKING POLICY", "NETWORK POLICY", "PIPE", "PROCEDURE", "ROLE",
+    "ROW ACCESS POLICY", "SCHEMA", "STAGE", "STREAM", "TABLE", "TASK", "USER", "VIEW", "WAREHOUSE",
+]  # fmt: skip
+"""Object types that can be tagged."""
+
+_NAME_PART_COUNTS: Mapping[str, int] = {
+    **dict.fromkeys(("DATABASE", "INTEGRATION", "NETWORK POLICY", "ROLE", "USER", "WAREHOUSE"), 1),
+    **dict.fromkeys(("DATABASE ROLE", "SCHEMA"), 2),
+}
+"""Number of name parts for the object types that do not have three."""
+
+_TABLE_TYPES = frozenset({"DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE", "ICEBERG TABLE", "TABLE", "VIEW"})
+"""Object types that TAG_REFERENCES treats as TABLE."""
+_ALTER_KEYWORDS: Mapping[str, str] = {"EVENT TABLE": "TABLE", "EXTERNAL TABLE": "TABLE"}
+"""Object types that ALTER ... SET TAG addresses with a different keyword."""
+
+
+class TaggedReference(ReferenceWithKind):
+    """Reference to a resource that manages a taggable object."""
+
+    kind: Annotated[str, object_references.kinds_for_types(get_args(TaggableType), exclude=("SecondaryDatabase",))]
+    """Its kind."""
+
+
+class TagAssociationSpec(SnowflakeSpec):
+    """The value of a tag on one object or column. To see it, the session needs a warehouse."""
+
+    tag_name: str | None = qualified_name(split_in_schema)
+    """The tag by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    tag_ref: Reference | None = ref("Tag", resolves_to="tag_name", parent=True, qualified=True)
+    """The Tag, in place of its name."""
+    tag_value: str = prop("TAG", show="tag_value", codec=Codec(), required=True, min_length=1, max_length=256)
+    """The value: one of the tag's allowedValues, where it has such."""
+    object_type: TaggableType = fields.object_name()
+    """What has it. A COLUMN is one of the table or view in objectName. The ACCOUNT is that of the ProviderConfig and
+    needs no name; all its objects inherit the value, so that allowedDatabases and allowedSchemas must allow all."""
+    object_name: str | None = immutable(min_length=1, max_length=4096)
+    """The object by its full name as SQL reads it: WH, DB.SCHEMA or DB.SCHEMA.TABLE, with argument types for a function
+    or procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
+    object_ref: TaggedReference | None = immutable()
+    """The resource whose object has it, in place of its name: a Table or View for a COLUMN."""
+    column_name: Name | None = immutable()
+    """Stored name of the column, with objectType COLUMN, or ICEBERG TABLE for a column of such a table."""
+
+
+def _bindings(spec: TagAssociationSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    database, schema, name = yield from resolve_field(spec, "tag_name", namespace, kinds)
+    holder = (
+        (yield from _resolve_holder(spec, spec.object_ref, namespace, kinds))
+        if spec.object_ref
+        else _parse_holder(spec)
+    )
+    return (bindings.tag_value((database, schema, name), holder),)
+
+
+def _resolve_holder(
+    spec: TagAssociationSpec, reference: TaggedReference, namespace: str, kinds: Mapping[str, Kind]
+) -> SecurableResolver:
+    resolved = yield from object_references.resolve(reference, namespace, kinds)
+    return (
+        bindings.column(("TABLE", *resolved[1:]), spec.column_name or "") if spec.object_type == "COLUMN" else resolved
+    )
+
+
+def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
+    if spec.object_type == "ACCOUNT":
+        return bindings.ACCOUNT
+    if spec.object_name is None:
+        raise InvalidName(f"spec.objectName: name the {spec.object_type.lower()} that has the tag")
+    if spec.object_type == "COLUMN":
+        return bindings.column(
+            bindings.object_part("TABLE", *split_in_schema(spec.object_name)), spec.column_name or ""
+        )
+    if spec.object_type == "ICEBERG TABLE":
+        # `slots.of` would normalize the type to TABLE, which GRANT accepts but ALTER does not.
+        table = (spec.object_type, Named(split_in_schema(spec.object_name)))
+        return bindings.column(table, spec.column_name) if spec.column_name else table
+    count = _NAME_PART_COUNTS.get(spec.object_type, 3)
+    if count == 3:
+        return parse_object_name(spec.object_type, spec.object_name)
+    parts = split(spec.object_name)
+    if len(parts) != count:
+        form = ("NAME", "DATABASE.NAME")[count - 1]
+        raise InvalidName(f"spec.objectName: a {spec.object_type.lower()} is named by {form}: {spec.object_name!r}")
+    return bindings.object_part(spec.object_type, *parts)
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    holder, tag = bindings.parse_attachment_target(binding), bindings.parse_tag(binding)
+    name, domain = str(holder.name), "TABLE" if holder.type in _TABLE_TYPES else holder.type
+    if holder.column is not None:
+        name, domain = f"{name}.{sql.identifier(holder.column)}", "COLUMN"
+    query = sql.sql(
+        "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.TAG_REFERENCES({name}, {domain}))",
+        database=sql.identifier(tag.parts[0]),
+        name=sql.literal(name) if holder.name else sql.keywords("CURRENT_ACCOUNT()"),
+        domain=sql.literal(domain),
+    )
+    return ListQuery(query, "tag_name", tag.parts[-1:], complete=False)
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    """Return whether a row is this tag, set directly on the object. Inherited and propagated values are not managed."""
+    tag_parts = tuple(row[each] for each in ("tag_database", "tag_schema", "tag_name"))
+    return tag_parts == bindings.parse_tag(binding).parts and row["apply_method"] == "MANUAL"
+
+
+def _alter(binding: Binding, clause: Sql) -> Sql:
+    holder = bindings.parse_attachment_target(binding)
+    if holder.name is None:
+        return sql.sql("ALTER ACCOUNT {clause}", clause=clause)
+    column = sql.sql(" MODIFY COLUMN {name}", name=sql.identifier(holder.column)) if holder.column else sql.keywords("")
+    return sql.sql(
+        "ALTER {type} {name}{column} {clause}",
+        type=sql.keywords(_ALTER_KEYWORDS.get(holder.type, holder.type)),
+        name=sql.name_sql(holder.name),
+        column=column,
+        clause=clause,
+    )
+
+
+def _set(binding: Binding, spec: Any) -> Sql:
+    value = sql.literal(spec.tag_value)
+    return _alter(
+        binding, sql.sql("SET TAG {tag} = {value}", tag=sql.name_sql(bindings.parse_tag(binding)), value=value)
+    )
+
+
+def _unset(binding: Binding, _force: bool) -> Sql:
+    return _alter(binding, sql.sql("UNSET TAG {tag}", tag=sql.name_sql(bindings.parse_tag(binding))))
+
+
+def _validate(spec: TagAssociationSpec) -> Iterator[str]:
+    if spec.object_ref:
+        if spec.object_type != "COLUMN" or object_references.TYPES[spec.object_ref.kind] not in _TABLE_TYPES:
+            yield from object_references.reference_errors(spec.object_ref, spec.object_type)
+        return
+    if spec.object_type == "COLUMN" and spec.column_name is None:
+        return
+    try:
+        _parse_holder(spec)
+    except InvalidName as error:
+        message = str(error)
+        yield message if message.startswith("spec.") else f"spec.objectName: {message}"
+
+
+def _warnings(spec: TagAssociationSpec) -> Iterator[str]:
+    if spec.object_type == "ACCOUNT":
+        yield "every object of the account inherits this value, unless it has another one"
+        if spec.object_name:
+            yield f"spec.objectName {spec.object_name!r} has no effect: the account is that of the ProviderConfig"
+
+
+TAG_ASSOCIATION = Kind(
+    spec=TagAssociationSpec,
+    domain=Domain.SCHEMA,
+    object_type="TAG ASSOCIATION",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("ta",),
+    slots=_bindings,
+    privileges={"APPLY TAG": ""},
+    filling=BindingStatements(
+        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("tag_value",), refill=_set
+    ),
+    rules=(
+        exactly_one("tagName", "tagRef"),
+        at_most_one("objectName", "objectRef"),
+        Rule(
+            "self.objectType == 'ACCOUNT' || has(self.objectName) || has(self.objectRef)",
+            "set objectName or objectRef",
+            "objectName",
+        ),
+        Rule(
+            "self.objectType == 'ICEBERG TABLE' || (self.objectType == 'COLUMN') == has(self.columnName)",
+            "columnName goes with objectType COLUMN, which needs it, or ICEBERG TABLE",
+            "columnName",
+        ),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
+)

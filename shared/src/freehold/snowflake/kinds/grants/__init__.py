@@ -1,0 +1,1 @@
+"""Privilege grants, role assignments and ownership."""

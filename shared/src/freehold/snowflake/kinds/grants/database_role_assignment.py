@@ -1,0 +1,81 @@
+"""The DatabaseRoleAssignment kind."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.base.identifiers import InvalidName
+from freehold.snowflake.kinds.common import role_assignments
+from freehold.snowflake.kinds.common.role_assignments import grant_option
+from freehold.snowflake.model.fields import immutable, qualified_name, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+
+
+class DatabaseRoleAssignmentSpec(SnowflakeSpec):
+    """A database role that is granted to an account role, to another role of its database or to a share."""
+
+    database_role: str | None = qualified_name()
+    """The role, as DATABASE.ROLE; names in double quotes keep their case."""
+    database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
+    """The DatabaseRole, in place of its name."""
+    to_role: Name | None = immutable()
+    """Stored name of the account role that gets it."""
+    to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
+    """The AccountRole that gets it, in place of its name."""
+    to_database_role: str | None = qualified_name()
+    """The role of the same database that gets it, as DATABASE.ROLE."""
+    to_database_role_ref: Reference | None = ref(
+        "DatabaseRole", resolves_to="to_database_role", parent=True, qualified=True
+    )
+    """The DatabaseRole that gets it, in place of its name."""
+    to_share: Name | None = immutable()
+    """Stored name of the share that gets it."""
+    to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
+    """The Share that gets it, in place of its name."""
+    with_grant_option: bool | None = grant_option()
+    """Whether the role that gets it may pass it on."""
+
+
+def _bindings(spec: DatabaseRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    role = yield from resolve_field(spec, "database_role", namespace, kinds)
+    grantee_type = _grantee_type(spec)
+    name = yield from resolve_field(spec, f"to_{grantee_type.lower().replace(' ', '_')}", namespace, kinds)
+    if grantee_type == "DATABASE ROLE" and name[0] != role[0]:
+        raise InvalidName(f"a role of database {role[0]!r} can't be granted to one of database {name[0]!r}")
+    return (
+        bindings.assignment(bindings.object_part("DATABASE ROLE", *role), bindings.object_part(grantee_type, *name)),
+    )
+
+
+def _grantee_type(spec: DatabaseRoleAssignmentSpec) -> str:
+    if spec.to_share or spec.to_share_ref:
+        return "SHARE"
+    return "ROLE" if spec.to_role or spec.to_role_ref else "DATABASE ROLE"
+
+
+_GRANTEE_FIELDS = ("toRole", "toRoleRef", "toDatabaseRole", "toDatabaseRoleRef", "toShare", "toShareRef")
+
+DATABASE_ROLE_ASSIGNMENT = Kind(
+    spec=DatabaseRoleAssignmentSpec,
+    domain=Domain.ACCOUNT,
+    object_type="DATABASE ROLE ASSIGNMENT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("dra",),
+    slots=_bindings,
+    filling=role_assignments.ASSIGNMENT_STATEMENTS,
+    rules=(
+        exactly_one("databaseRole", "databaseRoleRef"),
+        exactly_one(*_GRANTEE_FIELDS),
+        Rule(
+            "!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))",
+            "shares can't pass roles on: remove withGrantOption",
+            "withGrantOption",
+        ),
+    ),
+)

@@ -1,0 +1,335 @@
+"""The GrantOwnership kind, which transfers ownership of existing or future objects."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Annotated, Literal
+
+from pydantic import ConfigDict
+
+from freehold.api.common import Name, OneOf, Reference, ReferenceWithKind
+from freehold.api.resource import Domain, Rule, exactly_one, only_when, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split, split_in_database, unquote
+from freehold.base.identity import Binding
+from freehold.base.identity import Name as Named
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import grant_statements, object_references
+from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects
+from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
+from freehold.snowflake.kinds.common.role_assignments import normalize_type
+from freehold.snowflake.model.codecs import Codec, Identifier
+from freehold.snowflake.model.fields import immutable, prop, ref
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.model.property import KEEP
+from freehold.snowflake.model.references import BindingsResolver, Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords, plurals, type_for_plural
+
+_TRANSFERABLE = tuple(each for each in SECURABLES.values() if each.transferable)
+
+TransferableType = Annotated[str, OneOf(keywords(_TRANSFERABLE))]
+"""Object types whose ownership can be transferred. Connections, models, services and shares are excluded."""
+
+FutureOwnershipPlural = Annotated[
+    str, OneOf(plurals(each for each in SECURABLES.values() if each.supports_future_ownership))
+]
+"""Plural object types that support future ownership grants."""
+
+_BULK_TRANSFERABLE = (each for each in _TRANSFERABLE if each.scope is not SecurableScope.ACCOUNT and each.supports_all)
+
+BulkOwnershipPlural = Annotated[
+    str, OneOf(plurals(each for each in _BULK_TRANSFERABLE if each.keyword not in ("DATABASE ROLE", "PIPE")))
+]
+"""Plural object types that support bulk transfers. Pipes are excluded because each must be paused first."""
+
+_IN_ACCOUNT = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.ACCOUNT))
+_IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.DATABASE))
+
+_TRANSFER_WARNINGS: Mapping[str, str] = {
+    "TASK": "a task that runs by itself is suspended for the transfer and resumed, which takes EXECUTE TASK of the new "
+    "owner, and that Freehold's role has the new owner's. One of a graph isn't transferred, which would cut that "
+    "apart",
+    "PIPE": "the transfer is refused while the pipe runs: pause it first, and have the new owner resume it by "
+    "SYSTEM$PIPE_FORCE_RESUME",
+    "ALERT": "the transfer suspends the alert: for it to run again the new owner needs EXECUTE ALERT on the account",
+    "DYNAMIC TABLE": "without USAGE on its warehouse the new owner's dynamic table isn't refreshed any more",
+    "EXTERNAL TABLE": "the transfer turns automatic refreshes off: the new owner turns them on again",
+}
+"""Warnings about the side effects of a transfer, by object type (see "Usage notes" of GRANT OWNERSHIP)."""
+
+
+_CONTAINER_CONFIG = ConfigDict(
+    json_schema_extra=with_cel_rules(
+        exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"),
+        Rule(
+            "self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))",
+            "schemas lie in a database: set inDatabase or inDatabaseRef",
+            "objectTypePlural",
+        ),
+    )
+)
+
+
+class OwnedReference(ReferenceWithKind):
+    """Reference to a resource that manages an object with transferable ownership."""
+
+    kind: Annotated[str, object_references.kinds_for_types(keywords(_TRANSFERABLE))]
+    """Its kind."""
+
+
+class OwnedObjects(AllObjects):
+    """Selects all existing objects of a type in a database or schema."""
+
+    model_config = _CONTAINER_CONFIG
+
+    object_type_plural: BulkOwnershipPlural
+    """What they are."""
+
+
+class FutureOwnership(FutureObjects):
+    """Selects future objects of a type in a database or schema. Only one role can own them."""
+
+    model_config = _CONTAINER_CONFIG
+
+    object_type_plural: FutureOwnershipPlural
+    """What they are."""
+
+
+class _DatabaseRoleCodec(Codec):
+    """Codec for a database role by unqualified name, as SHOW GRANTS prints it. The database is that of the object."""
+
+    def canonical(self, value: str) -> str:
+        return split_in_database(value)[-1]
+
+    def read(self, raw: object) -> object:
+        if not isinstance(raw, str):
+            return None
+        # Some accounts qualify the name with the database.
+        return split(raw)[-1] if "." in raw else unquote(raw)
+
+
+_OWNER_CODECS: Mapping[str, Codec] = {"ROLE": Identifier(), "DATABASE ROLE": _DatabaseRoleCodec()}
+"""Codec for the owner's name, by role type."""
+
+
+def _role_type(row: Row) -> str:
+    return normalize_type(row.get("granted_to") or row.get("grant_to"))
+
+
+def _observe_owner(role_type: str, observation: Observation) -> object:
+    """Return the owner as SHOW GRANTS prints it, or None if the owner has a different role type."""
+    row = observation.row
+    return row["grantee_name"] if _role_type(row) == role_type else None
+
+
+class GrantOwnershipSpec(SnowflakeSpec):
+    """Who owns an object, or the objects to come in a database or schema. What Freehold's own role owns is given away;
+    what another role owns is taken from it only where managementPolicies.adoptionPolicy is adopt."""
+
+    object_type: TransferableType | None = immutable()
+    """What it is."""
+    object_name: str | None = immutable(min_length=1, max_length=4096)
+    """The object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME, by its type; with argument types for a function or
+    procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
+    object_ref: OwnedReference | None = immutable()
+    """The resource that declares it, in place of its name. Nothing is transferred while that isn't ready, not back
+    either: use objectName where Freehold's role doesn't have the new owner's."""
+    future: FutureOwnership | None = immutable()
+    """All objects of a type that are yet to come. What is there keeps its owner. One role at a time can have them:
+    delete this resource before another role gets them."""
+    all: OwnedObjects | None = immutable()
+    """All objects of a type that are there: each is given away by itself, a new one at the next resync."""
+    account_role: Name | None = prop(
+        "TO ROLE", observe=partial(_observe_owner, "ROLE"), codec=_OWNER_CODECS["ROLE"], reset=KEEP, max_length=255
+    )
+    """Stored name of the role that owns it."""
+    account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role")
+    """The AccountRole that owns it, in place of its name."""
+    database_role: str | None = prop(
+        "TO DATABASE ROLE",
+        observe=partial(_observe_owner, "DATABASE ROLE"),
+        codec=_OWNER_CODECS["DATABASE ROLE"],
+        reset=KEEP,
+        check=split_in_database,
+        max_length=1024,
+    )
+    """The database role that owns it, as DATABASE.ROLE: of the database that the object lies in."""
+    database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", qualified=True)
+    """The DatabaseRole that owns it, in place of its name."""
+    current_grants_behavior: Literal["COPY", "REVOKE"] | None = None
+    """What becomes of privileges on the object: COPY has the new owner be their grantor, REVOKE takes them from all who
+    have them. Without it Snowflake transfers nothing that has been granted on."""
+    on_delete: Literal["Keep", "ReturnToOperatorRole"] | None = None
+    """What becomes of the ownership when this resource goes. Keep, the default, leaves it. ReturnToOperatorRole gives
+    it to the role that this resource works as, with all privileges on the object kept, unless somebody has passed it
+    on meanwhile. Of objects to come it is revoked either way."""
+
+
+def _bindings(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
+    if spec.database_role is not None:
+        database, *_ = split_in_database(spec.database_role)
+        name_parts = next(each.parts for each in securable if isinstance(each, Named))
+        if name_parts[0] != database or (spec.object_type or "") in _IN_ACCOUNT:
+            raise InvalidName(f"a role of database {database!r} can own nothing outside of it")
+    return (bindings.ownership(securable),)
+
+
+def _resolve_securable(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
+    if spec.future is not None:
+        return (
+            yield from grant_statements.resolve_objects(bindings.future_in, spec.future, namespace, kinds, "future.")
+        )
+    if spec.all is not None:
+        return (yield from grant_statements.resolve_objects(bindings.all_in, spec.all, namespace, kinds, "all."))
+    if spec.object_ref is not None:
+        return (yield from object_references.resolve(spec.object_ref, namespace, kinds))
+    return _parse_object(spec.object_type or "", spec.object_name or "")
+
+
+def _parse_object(object_type: str, text: str) -> BindingPart:
+    if object_type in _IN_ACCOUNT:
+        parts = split(text)
+        if len(parts) != 1:
+            raise InvalidName(f"a {object_type.lower()} has a name of one part: {text!r}")
+        return bindings.object_part(object_type, *parts)
+    if object_type in _IN_DATABASE:
+        return bindings.object_part(object_type, *split_in_database(text))
+    return grant_statements.parse_object_name(object_type, text)
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    return ListQuery(grant_statements.show_grants_on(bindings.parse_ownership(binding)), "privilege", ("OWNERSHIP",))
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    return row["privilege"] == "OWNERSHIP" and grant_statements.matches_securable(
+        bindings.parse_ownership(binding), row
+    )
+
+
+def _grant(binding: Binding, spec: GrantOwnershipSpec) -> Sql:
+    role = (
+        sql.sql("ROLE {role}", role=sql.identifier(spec.account_role))
+        if spec.account_role is not None
+        else sql.sql("DATABASE ROLE {role}", role=sql.identifier(*split_in_database(spec.database_role or "")))
+    )
+    current = sql.keywords(f" {spec.current_grants_behavior} CURRENT GRANTS" if spec.current_grants_behavior else "")
+    return sql.sql("GRANT {it} TO {role}{current}", it=sql.name_sql(binding), role=role, current=current)
+
+
+def _revoke_target(binding: Binding, row: Row) -> Binding:
+    """Return the binding extended with its current owner, which REVOKE must name."""
+    role_type = _role_type(row)
+    (container, *_) = (each for each in binding.elements if isinstance(each, Named))
+    database = container.parts[:1] if role_type == "DATABASE ROLE" else ()
+    owner = Named((*database, str(_OWNER_CODECS[role_type].read(row["grantee_name"]))))
+    return Binding((*binding.elements, f"FROM {role_type}", owner))
+
+
+def _revoke(binding: Binding, force: bool) -> Sql | None:  # noqa: ARG001  # ownership has no dependent grants
+    """Build the REVOKE for future ownership. Return None for an existing object, which always has an owner."""
+    future = str(bindings.parse_ownership(binding)[0]).startswith("FUTURE ")
+    return sql.sql("REVOKE {it}", it=sql.name_sql(binding)) if future else None
+
+
+def _is_owned_by(row: Row, role: str) -> bool:
+    """Return whether Freehold's role is the owner, so that a transfer takes nothing from another role."""
+    return _role_type(row) == "ROLE" and _OWNER_CODECS["ROLE"].read(row["grantee_name"]) == role
+
+
+class _OwnershipDeletionSpec(SnowflakeSpec):
+    on_delete: str | None = None
+    future: object = None
+
+
+def _revert_spec(role: str) -> GrantOwnershipSpec:
+    """Return the spec that transfers ownership back. It uses COPY so that grants made by others are kept."""
+    return GrantOwnershipSpec.model_validate({"accountRole": role, "currentGrantsBehavior": "COPY"})
+
+
+def _transferred_object(binding: Binding) -> tuple[str, Named] | None:
+    """Return the type and name of the transferred object, or None for future objects."""
+    match bindings.parse_ownership(binding):
+        case (str(object_type), Named() as name) if not object_type.startswith("FUTURE "):
+            return object_type, name
+    return None
+
+
+def _new_owners(spec: GrantOwnershipSpec) -> tuple[str, ...]:
+    return (spec.account_role,) if spec.account_role else ()
+
+
+def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
+    if spec.future is not None:
+        return (
+            "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByOther",
+            *grant_statements.future_grant_warnings(spec.future),
+        )
+    object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""
+    message = (
+        f"once the {object_type.lower()} is another role's, Freehold changes and drops it only where its own role has that "
+        "one: the resource that declares it may become NotVisible"
+    )
+    return (message, *filter(None, [_TRANSFER_WARNINGS.get(object_type)]))
+
+
+def _immutable_future_owner(owner: str) -> Rule:
+    """Return a rule that makes an owner field immutable for future objects.
+
+    GRANT cannot replace a future owner (error 003504). That requires the REVOKE that deleting the resource sends.
+    """
+    return Rule(
+        f"!has(self.future) || !has(self.{owner}) || (has(oldSelf.{owner}) && self.{owner} == oldSelf.{owner})",
+        "the owner of objects to come can't be changed: delete the resource, and apply it with the other role",
+        owner,
+    )
+
+
+GRANT_OWNERSHIP = Kind(
+    spec=GrantOwnershipSpec,
+    domain=Domain.ACCOUNT,
+    object_type="GRANT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("gown",),
+    slots=_bindings,
+    ending=_OwnershipDeletionSpec,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
+        fill=_grant,
+        empty=_revoke,
+        value=("account_role", "database_role"),
+        named=_revoke_target,
+        refill=_grant,
+        free=_is_owned_by,
+        granted=True,
+        takes_back=lambda spec: spec.on_delete == "ReturnToOperatorRole" and spec.future is None,
+        taken_back=_revert_spec,
+    ),
+    moves=_transferred_object,
+    recipients=_new_owners,
+    rules=(
+        exactly_one("objectType", "all", "future"),
+        *object_references.RULES,
+        exactly_one("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef"),
+        *map(_immutable_future_owner, ("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef")),
+        only_when(
+            ("currentGrantsBehavior",), "!has(self.future)", "nothing is granted on objects to come: leave it out"
+        ),
+        Rule(
+            f"!has(self.objectType) || !(self.objectType in {sorted(_IN_ACCOUNT)}) || "
+            "(has(self.accountRole) || has(self.accountRoleRef))",
+            "database roles own only what is in their database: name an account role",
+            "objectType",
+        ),
+    ),
+    faults=lambda spec: tuple(object_references.reference_errors(spec.object_ref, spec.object_type)),
+    advice=_warnings,
+)

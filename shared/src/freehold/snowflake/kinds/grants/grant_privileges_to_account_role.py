@@ -1,0 +1,93 @@
+"""The GrantPrivilegesToAccountRole kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.snowflake.kinds.common import grant_statements, object_references
+from freehold.snowflake.kinds.common.grant_fields import (
+    PRIVILEGE_RULES,
+    GrantSpec,
+    OnAccountObject,
+    OnSchema,
+    OnSchemaObject,
+)
+from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
+from freehold.snowflake.model.fields import immutable, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.sql import bindings
+
+
+class GrantPrivilegesToAccountRoleSpec(GrantSpec):
+    """Privileges on the account, or on an object, or on objects to come, that an account role has."""
+
+    account_role: Name | None = immutable()
+    """Stored name of the role."""
+    account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role", parent=True)
+    """The AccountRole, in place of its name."""
+    on_account: bool | None = immutable()
+    """Whether they are on the account itself."""
+    on_account_object: OnAccountObject | None = immutable()
+    """The object of the account that they are on."""
+    on_schema: OnSchema | None = immutable()
+    """The schema that they are on, or the schemas to come."""
+    on_schema_object: OnSchemaObject | None = immutable()
+    """The object in a schema that they are on, or the objects to come."""
+
+
+def _bindings(spec: GrantPrivilegesToAccountRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
+    role = yield from resolve_field(spec, "account_role", namespace, kinds)
+    return grant_statements.grant_bindings(
+        grant_statements.desired_privileges(spec, _securable_type(spec)), securable, bindings.object_part("ROLE", *role)
+    )
+
+
+def _resolve_securable(
+    spec: GrantPrivilegesToAccountRoleSpec, namespace: str, kinds: Mapping[str, Kind]
+) -> SecurableResolver:
+    if selector := spec.on_account_object:
+        if selector.object_ref is not None:
+            return (yield from object_references.resolve(selector.object_ref, namespace, kinds, "onAccountObject."))
+        return bindings.object_part(selector.object_type, selector.object_name or "")
+    if spec.on_schema is not None:
+        return (yield from grant_statements.resolve_schema(spec.on_schema, namespace, kinds))
+    if spec.on_schema_object is not None:
+        return (yield from grant_statements.resolve_schema_object(spec.on_schema_object, namespace, kinds))
+    return bindings.ACCOUNT
+
+
+def _securable_type(spec: GrantPrivilegesToAccountRoleSpec) -> str:
+    """Return the type of the securable."""
+    if spec.on_account_object is not None:
+        return spec.on_account_object.object_type
+    return "ACCOUNT" if spec.on_account else grant_statements.selected_type(spec.on_schema_object)
+
+
+def _validate(spec: GrantPrivilegesToAccountRoleSpec) -> Iterator[str]:
+    if selector := spec.on_account_object:
+        yield from object_references.reference_errors(selector.object_ref, selector.object_type, "onAccountObject.")
+    yield from grant_statements.grant_errors(spec, _securable_type(spec))
+
+
+GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = Kind(
+    spec=GrantPrivilegesToAccountRoleSpec,
+    domain=Domain.ACCOUNT,
+    object_type="GRANT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("gpar",),
+    slots=_bindings,
+    filling=grant_statements.GRANT_STATEMENTS,
+    rules=(
+        *PRIVILEGE_RULES,
+        exactly_one("accountRole", "accountRoleRef"),
+        exactly_one("onAccount", "onAccountObject", "onSchema", "onSchemaObject"),
+        Rule("!has(self.onAccount) || self.onAccount", "onAccount is true or left out", "onAccount"),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
+)

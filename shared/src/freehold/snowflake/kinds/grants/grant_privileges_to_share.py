@@ -1,0 +1,189 @@
+"""The GrantPrivilegesToShare kind, which adds objects to a share."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, exactly_one
+from freehold.base import sql
+from freehold.base.identifiers import printed_forms, split_in_database, split_in_schema
+from freehold.base.identity import Binding
+from freehold.snowflake.kinds.common import grant_statements
+from freehold.snowflake.kinds.common.grant_fields import PrivilegesSpec
+from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
+from freehold.snowflake.kinds.common.role_assignments import normalize_type, revoke_statement
+from freehold.snowflake.model.fields import immutable, qualified_name, ref
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.sql import bindings
+
+_FIELD_BY_TYPE = {
+    "DATABASE": "on_database", "SCHEMA": "on_schema", "TABLE": "on_table", "VIEW": "on_view", "TAG": "on_tag",
+    "FUNCTION": "on_function",
+}  # fmt: skip
+"""The spec field that names an object of each type."""
+
+_SHAREABLE_PRIVILEGES: Mapping[str, tuple[str, ...]] = {
+    "DATABASE": ("USAGE",),
+    "SCHEMA": ("USAGE",),
+    "TABLE": ("SELECT", "EVOLVE SCHEMA"),
+    "VIEW": ("SELECT",),
+    "TAG": ("READ",),
+    "FUNCTION": ("USAGE",),
+}
+"""Privileges that can be granted to a share, by object type.
+
+Source: "GRANT <privilege> ... TO SHARE" in the Snowflake SQL reference. REFERENCE_USAGE is omitted because SHOW GRANTS
+does not report it.
+"""
+
+
+class GrantPrivilegesToShareSpec(PrivilegesSpec):
+    """Privileges on a database, or on an object in it, that the accounts have to which a share is offered. The database
+    comes first, then its schemas, then what is in them."""
+
+    share: Name | None = immutable()
+    """Stored name of the share."""
+    share_ref: Reference | None = ref("Share", resolves_to="share", parent=True)
+    """The Share, in place of its name."""
+    on_database: Name | None = immutable()
+    """Stored name of the database that they are on: USAGE, of one database a share."""
+    on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
+    """That Database, in place of its name."""
+    on_schema: str | None = qualified_name()
+    """The schema that they are on, as DATABASE.SCHEMA: USAGE. Names in double quotes keep their case."""
+    on_schema_ref: Reference | None = ref("Schema", resolves_to="on_schema", parent=True, qualified=True)
+    """That Schema, in place of its name."""
+    on_table: str | None = qualified_name(split_in_schema)
+    """The table of any sort that they are on, as DATABASE.SCHEMA.TABLE: SELECT or EVOLVE SCHEMA."""
+    on_table_ref: Reference | None = ref("Table", resolves_to="on_table", parent=True, qualified=True)
+    """That Table, in place of its name."""
+    on_view: str | None = qualified_name(split_in_schema)
+    """The view that they are on, as DATABASE.SCHEMA.VIEW: SELECT. It must be secure, unless the share's
+    secureObjectsOnly is false."""
+    on_view_ref: Reference | None = ref("View", resolves_to="on_view", parent=True, qualified=True)
+    """That View, in place of its name."""
+    on_tag: str | None = qualified_name(split_in_schema)
+    """The tag that they are on, as DATABASE.SCHEMA.TAG: READ."""
+    on_tag_ref: Reference | None = ref("Tag", resolves_to="on_tag", parent=True, qualified=True)
+    """That Tag, in place of its name."""
+    on_function: str | None = immutable()
+    """The secure function that they are on, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER): USAGE."""
+    on_all_tables_in_schema: str | None = qualified_name()
+    """The schema on all of whose tables they are, as DATABASE.SCHEMA: each is put into the share by itself, a new one
+    at the next resync."""
+
+
+def _securable_type(spec: GrantPrivilegesToShareSpec) -> str:
+    """Return the type of the securable."""
+    selected = (
+        kind for kind, field in _FIELD_BY_TYPE.items() if getattr(spec, field) or getattr(spec, f"{field}_ref", None)
+    )
+    return next(selected, "TABLE" if spec.on_all_tables_in_schema else "DATABASE")
+
+
+def _bindings(spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
+    share = yield from resolve_field(spec, "share", namespace, kinds)
+    return grant_statements.grant_bindings(spec.privileges, securable, bindings.object_part("SHARE", *share))
+
+
+def _resolve_securable(
+    spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]
+) -> SecurableResolver:
+    object_type = _securable_type(spec)
+    if spec.on_all_tables_in_schema is not None:
+        return bindings.all_in(
+            "TABLES", bindings.object_part("SCHEMA", *split_in_database(spec.on_all_tables_in_schema))
+        )
+    if spec.on_function is not None:
+        return grant_statements.parse_object_name(object_type, spec.on_function)
+    return bindings.object_part(
+        object_type, *(yield from resolve_field(spec, _FIELD_BY_TYPE[object_type], namespace, kinds))
+    )
+
+
+def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
+    object_type = _securable_type(spec)
+    for index, privilege in enumerate(spec.privileges):
+        if privilege == "REFERENCE_USAGE":
+            yield (
+                f"spec.privileges[{index}]: SHOW GRANTS has no row of REFERENCE_USAGE, which can be neither watched "
+                "nor taken back: grant it yourself"
+            )
+        elif privilege not in _SHAREABLE_PRIVILEGES[object_type]:
+            supported = " and ".join(_SHAREABLE_PRIVILEGES[object_type])
+            yield f"spec.privileges[{index}]: {privilege} on a {object_type.lower()} can't be in a share, but {supported} can"
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    """Return the query that lists a grant.
+
+    SHOW GRANTS TO SHARE covers the whole share, but it prints functions with argument names and return types. Functions
+    are therefore queried individually.
+    """
+    grant = bindings.parse_grant(binding)
+    object_type, name = grant.type_and_name
+    if object_type == "FUNCTION":
+        query = sql.sql("SHOW GRANTS ON FUNCTION {name}", name=sql.name_sql(name))
+        return ListQuery(query, "grantee_name", printed_forms(*grant.grantee.parts))
+    query = sql.sql("SHOW GRANTS TO SHARE {share}", share=sql.name_sql(grant.grantee))
+    return ListQuery(query, "name", printed_forms(*name.parts), complete=False)
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    grant = bindings.parse_grant(binding)
+    object_type, name = grant.type_and_name
+    # Snowflake prefixes a share with its account.
+    grantee_names = {str(row["grantee_name"]), str(row["grantee_name"]).partition(".")[2]}
+    return (
+        row["privilege"] == grant.privilege
+        and row["granted_to"] == "SHARE"
+        and not grantee_names.isdisjoint(printed_forms(*grant.grantee.parts))
+        # All table types are granted as TABLE. Tables and views use the same namespace.
+        and normalize_type(row["granted_on"]).endswith(object_type)
+        and (object_type == "FUNCTION" or row["name"] in printed_forms(*name.parts))
+    )
+
+
+def _grant(binding: Binding, _spec: Any) -> sql.Sql:
+    return sql.sql("GRANT {it}", it=sql.name_sql(binding))
+
+
+GRANT_PRIVILEGES_TO_SHARE = Kind(
+    spec=GrantPrivilegesToShareSpec,
+    domain=Domain.ACCOUNT,
+    object_type="GRANT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("gps",),
+    slots=_bindings,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
+        fill=_grant,
+        empty=lambda binding, _force: revoke_statement(binding, force=False),
+        granted=True,
+    ),
+    rules=(
+        exactly_one("share", "shareRef"),
+        exactly_one(
+            "onDatabase",
+            "onDatabaseRef",
+            "onSchema",
+            "onSchemaRef",
+            "onTable",
+            "onTableRef",
+            "onView",
+            "onViewRef",
+            "onTag",
+            "onTagRef",
+            "onFunction",
+            "onAllTablesInSchema",
+        ),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+)

@@ -1,0 +1,158 @@
+"""The StorageIntegrationAWS kind."""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Iterator
+from functools import partial
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain, Rule
+from freehold.base import sql
+from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.model.codecs import Boolean, Choice, Codec, StringSet
+from freehold.snowflake.model.composite_fields import describe_group_property
+from freehold.snowflake.model.fields import comment, object_name, prop
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import KEEP, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+_DETAIL = "describe"
+_describe_observer = partial(describe_group_property, _DETAIL)
+
+S3Location = Annotated[str, Field(min_length=1, max_length=1024, pattern=r"^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$")]
+"""An S3 location. It cannot contain commas, because DESCRIBE uses them as separators."""
+
+
+def _described_prop(keyword: str, *, missing: object = "", **options: Any) -> Any:
+    """Declare a property that is observed with DESCRIBE, which omits some unset properties."""
+    return prop(keyword, observe=_describe_observer(keyword, missing=missing), details=(_DETAIL,), **options)
+
+
+class _OptionalStringCodec(Codec):
+    """Codec for a string where an empty value means unset."""
+
+    def read(self, raw: object) -> Any:
+        return str(raw) if raw else None
+
+
+class StorageIntegrationAWSSpec(SnowflakeSpec):
+    """Access of stages to buckets of Amazon S3, by a role of AWS that trusts Snowflake, without credentials."""
+
+    name: Name = object_name()
+    """The integration's name as it is stored: case kept, never folded."""
+    storage_provider: Literal["S3", "S3GOV", "S3CHINA"] = _described_prop(
+        "STORAGE_PROVIDER",
+        codec=Choice(),
+        reset=KEEP,
+        recreate_when=operator.ne,
+        clause=lambda value: sql.sql(
+            "TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = {provider}", provider=sql.literal(value)
+        ),
+        default="S3",
+    )
+    """Where the buckets are: S3, the public sector's S3GOV, or S3CHINA. It can't be changed."""
+    storage_aws_role_arn: str = _described_prop(
+        "STORAGE_AWS_ROLE_ARN",
+        alias="storageAWSRoleARN",
+        required=True,
+        reset=KEEP,
+        min_length=1,
+        max_length=2048,
+        pattern=arns.ROLE,
+    )
+    """ARN of the role that has access to the buckets and trusts the user in status.outputs, such as
+    arn:aws:iam::001234567890:role/snowflake. Another role has to trust that as well, or stages fail when they are
+    used."""
+    storage_aws_external_id: str | None = _described_prop(
+        "STORAGE_AWS_EXTERNAL_ID",
+        codec=_OptionalStringCodec(),
+        alias="storageAWSExternalID",
+        min_length=1,
+        max_length=1224,
+    )
+    """The id that Snowflake tells the role. One of your own lets the trust policy be written beforehand; by default
+    Snowflake makes one, which status.outputs shows."""
+    storage_aws_object_acl: Literal["bucket-owner-full-control"] | None = _described_prop(
+        "STORAGE_AWS_OBJECT_ACL", codec=_OptionalStringCodec(), alias="storageAWSObjectACL"
+    )
+    """Access control list that objects get which are written."""
+    use_privatelink_endpoint: bool | None = _described_prop(
+        "USE_PRIVATELINK_ENDPOINT", codec=Boolean(), reset=set_to(False)
+    )
+    """Whether the way to the buckets is private."""
+    enabled: bool = prop("ENABLED", show="enabled", default=True)
+    """Whether stages can use it. Those that do stop working while it is false."""
+    storage_allowed_locations: list[S3Location] = _described_prop(
+        "STORAGE_ALLOWED_LOCATIONS", codec=StringSet(), reset=KEEP, required=True, min_length=1, max_length=200
+    )
+    """Where stages may be, as s3://bucket/path/, or * alone for everywhere. Their order means nothing."""
+    storage_blocked_locations: list[S3Location] | None = _described_prop(
+        "STORAGE_BLOCKED_LOCATIONS", codec=StringSet(), max_length=200
+    )
+    """Where they may not be, inside what is allowed."""
+    comment: str | None = comment()
+    """A note for people."""
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    provider = str(_describe_observer("STORAGE_PROVIDER")(observation))
+    return None if provider.startswith("S3") else f"its storage provider is {provider}, and this kind is for Amazon S3"
+
+
+def _locations_rule(field: str, condition: str, message: str) -> Rule:
+    return Rule(f"!has(self.{field}) || self.{field}.all(each, {condition})", message, field)
+
+
+_MATCHES_PROVIDER = (
+    "each == '*' || each.startsWith("
+    "self.storageProvider == 'S3GOV' ? 's3gov://' : self.storageProvider == 'S3CHINA' ? 's3china://' : 's3://')"
+)
+_SCHEME_MESSAGE = "a location begins with s3://, with s3gov:// for S3GOV, and with s3china:// for S3CHINA"
+
+_PARTITIONS = {"S3": "aws", "S3GOV": "aws-us-gov", "S3CHINA": "aws-cn"}
+
+
+def _warnings(spec: StorageIntegrationAWSSpec) -> Iterator[str]:
+    expected, actual = _PARTITIONS[spec.storage_provider], spec.storage_aws_role_arn.split(":")[1]
+    if actual != expected:
+        yield (
+            f"storageAWSRoleARN is of partition {actual}, and buckets of storageProvider {spec.storage_provider} are of "
+            f"{expected}: roles have access within their partition alone"
+        )
+
+
+STORAGE_INTEGRATION_AWS = Kind(
+    spec=StorageIntegrationAWSSpec,
+    domain=Domain.ACCOUNT,
+    object_type="STORAGE INTEGRATION",
+    securable="INTEGRATION",
+    namespace_class="INTEGRATION",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("siaws",),
+    shown_in_pages=False,
+    separator=" ",
+    details={_DETAIL: Target.describe},
+    outputs={
+        "storageAWSIAMUserARN": _describe_observer("STORAGE_AWS_IAM_USER_ARN"),
+        "storageAWSExternalID": _describe_observer("STORAGE_AWS_EXTERNAL_ID"),
+    },
+    rules=(
+        _locations_rule("storageAllowedLocations", _MATCHES_PROVIDER, _SCHEME_MESSAGE),
+        _locations_rule("storageBlockedLocations", f"each != '*' && ({_MATCHES_PROVIDER})", _SCHEME_MESSAGE),
+        Rule(
+            "!('*' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1",
+            "* allows everything: let it stand alone, and use storageBlockedLocations for what is not allowed",
+            "storageAllowedLocations",
+        ),
+    ),
+    adoptable=_adoption_blocker,
+    advice=lambda spec: tuple(_warnings(spec)),
+    adoption_details=frozenset({_DETAIL}),
+)

@@ -1,0 +1,376 @@
+"""File format options, used as properties of a file format and inside a stage's FILE_FORMAT clause.
+
+Source: "CREATE FILE FORMAT" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Annotated, Any, Literal
+
+import orjson
+from pydantic import Field
+
+from freehold.api.model import Model
+from freehold.api.resource import Rule
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Choice, Codec, Comment
+from freehold.snowflake.model.fields import prop
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
+from freehold.snowflake.model.property import INFERRED, KEEP, Property, Reset, SpecField, set_to, spec_fields
+
+_ESCAPED = re.compile(
+    r"""
+      (?P<bytes>0x(?:[0-9A-Fa-f]{2})+ | (?:\\x[0-9A-Fa-f]{2})+)
+    | \\(?: (?P<octal>[0-3][0-7]{2}) | u(?P<unicode>(?![Dd][89A-Fa-f])[0-9A-Fa-f]{4}) | (?P<sign>[nrtbf\\'"]) )
+    """,
+    re.VERBOSE,
+)
+_DESCRIBE_ESCAPE = re.compile(r"\\(?:u(?P<unicode>(?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})|(?P<sign>.))", re.DOTALL)
+_ESCAPE_CHARS = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "f": "\f"}
+
+MAX_DELIMITER_LENGTH = 20
+"""Maximum length of a delimiter, in characters."""
+
+
+def decode_escapes(text: str) -> str:
+    """Decode the escape sequences and hex or octal values in an option value."""
+    return _ESCAPED.sub(_decode_match, text)
+
+
+def _decode_match(match: re.Match[str]) -> str:
+    if match["bytes"]:
+        raw = bytes.fromhex(match["bytes"].removeprefix("0x").replace(r"\x", ""))
+        return raw.decode(errors="replace")
+    return chr(int(match["octal"], 8)) if match["octal"] else _decode_simple_escape(match)
+
+
+def _decode_simple_escape(match: re.Match[str]) -> str:
+    return chr(int(match["unicode"], 16)) if match["unicode"] else _ESCAPE_CHARS.get(match["sign"], match["sign"])
+
+
+def unescape_described(text: str) -> str:
+    """Decode the escapes that DESCRIBE prints for quotes, backslashes and control characters."""
+    return _DESCRIBE_ESCAPE.sub(_decode_simple_escape, text)
+
+
+@dataclass(frozen=True)
+class CharactersCodec(Codec):
+    """Codec for a string that may contain escapes, or for a keyword such as NONE or AUTO.
+
+    Attributes:
+        keyword: Value that is rendered unquoted. Snowflake would read it literally if it were quoted.
+    """
+
+    keyword: str
+
+    def canonical(self, value: Any) -> str:
+        text = str(value)
+        return self.keyword if text.upper() == self.keyword else decode_escapes(text)
+
+    def read(self, raw: object) -> str:
+        text = str(raw)
+        return self.keyword if text.upper() == self.keyword else text
+
+    def render(self, value: Any) -> Sql:
+        text = self.canonical(value)
+        return sql.keywords(self.keyword) if text == self.keyword else sql.single_line_literal(text)
+
+
+class _EncodingCodec(Choice):
+    """Codec for a character set name. Hyphens are ignored."""
+
+    def canonical(self, value: Any) -> Any:
+        return super().canonical(str(value).replace("-", ""))
+
+
+class _NullIfCodec(Codec):
+    """Codec for the ordered NULL_IF strings. SHOW prints a list, but DESCRIBE prints an ambiguous joined string."""
+
+    def render(self, value: Sequence[str]) -> Sql:
+        return sql.sql("({all})", all=sql.join(map(sql.single_line_literal, value), ", "))
+
+    def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
+        return tuple(value)
+
+    def read(self, raw: object) -> Any:
+        return tuple(map(str, raw)) if isinstance(raw, list) else str(raw or "[]")
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        return bool(observed == (f"[{', '.join(desired)}]" if isinstance(observed, str) else desired))
+
+
+@dataclass(frozen=True)
+class FormatOption(Property):
+    """The property of a file format option.
+
+    Attributes:
+        types: File format types that support the option.
+    """
+
+    types: tuple[str, ...] = ()
+
+
+@lru_cache(maxsize=64)
+def _parse_json(text: str) -> Any:
+    return orjson.loads(text)
+
+
+def _option_observer(keyword: str) -> FieldReader:
+    """Return an observer for an option in the format_options column, which has only the options of the format's type."""
+
+    def read(observation: Observation) -> object:
+        text = observation.row.get("format_options")
+        return _parse_json(text).get(keyword, UNKNOWN) if isinstance(text, str) and text else UNKNOWN
+
+    return read
+
+
+def _option(
+    keyword: str,
+    types: str,
+    default: str | int | Callable[[Any], Any],
+    *,
+    codec: Codec = INFERRED,
+    check: Callable[[Any], object] | None = None,
+    separate_statement: bool = False,
+    **constraints: Any,
+) -> Any:
+    """An option.
+
+    Args:
+        keyword: its name.
+        types: of the formats that have it.
+        default: what it goes back to, as it has no UNSET; perhaps by the spec.
+        codec: as a property has it.
+        check: likewise.
+        separate_statement: likewise.
+        constraints: pydantic's.
+    """
+    option = FormatOption(
+        sql=keyword,
+        types=tuple(types.split()),
+        codec=codec,
+        observe=_option_observer(keyword),
+        source=f"show.format_options.{keyword}",
+        reset=Reset(from_spec=default) if callable(default) else set_to(default),
+        separate_statement=separate_statement,
+        check=check,
+    )
+    return Field(default=None, json_schema_extra=option, **constraints)
+
+
+def _check_unambiguous(text: str) -> None:
+    """Reject a value that decodes to another escape sequence, because Snowflake could read it either way."""
+    decoded = decode_escapes(text)
+    if decode_escapes(decoded) != decoded:
+        raise ValueError(f"it spells {decoded!r}, which is an escape sequence itself: write the characters as they are")
+
+
+def _check_delimiter(text: str) -> None:
+    _check_unambiguous(text)
+    if len(decode_escapes(text)) > MAX_DELIMITER_LENGTH:
+        raise ValueError(f"a delimiter has at most {MAX_DELIMITER_LENGTH} characters: {text!r}")
+
+
+def _check_single_character(text: str) -> None:
+    if text.upper() != "NONE" and len(decode_escapes(text)) != 1:
+        raise ValueError(f"one character is needed, its escape sequence, or NONE: {text!r}")
+
+
+def _check_quote(text: str) -> None:
+    if text.upper() != "NONE" and decode_escapes(text) not in ("'", '"'):
+        raise ValueError(f"a single or a double quote is needed, or NONE: {text!r}")
+
+
+_ALL_TYPES = "CSV JSON AVRO ORC PARQUET XML"
+_CHARS_OR_NONE, _CHARS_OR_AUTO = CharactersCodec("NONE"), CharactersCodec("AUTO")
+
+
+class FormatOptions(Model):
+    """A file format type and its options."""
+
+    type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
+        "TYPE", show="type", codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
+    )
+    """What the files are. No change leads from one to another."""
+    compression: (
+        Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
+    ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))
+    """How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY."""
+    record_delimiter: str | None = _option(
+        "RECORD_DELIMITER", "CSV", "\n", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
+    )
+    r"""What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values, or NONE."""
+    field_delimiter: str | None = _option(
+        "FIELD_DELIMITER", "CSV", ",", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
+    )
+    """What ends a field, spelled as recordDelimiter."""
+    multi_line: bool | None = _option("MULTI_LINE", "CSV JSON", True)
+    """Whether a record may go over several lines."""
+    file_extension: str | None = _option("FILE_EXTENSION", "CSV JSON", "", codec=Comment(), max_length=256)
+    """Extension of files that are unloaded; by default it follows from type and compression."""
+    parse_header: bool | None = _option("PARSE_HEADER", "CSV", False, separate_statement=True)
+    """Whether the first row has the names of columns."""
+    skip_header: int | None = _option("SKIP_HEADER", "CSV", 0, ge=0)
+    """Lines at the start of a file that are skipped."""
+    skip_blank_lines: bool | None = _option("SKIP_BLANK_LINES", "CSV", False)
+    """Whether blank lines are skipped; else they end in an error."""
+    date_format: str | None = _option(
+        "DATE_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
+    )
+    """Format of dates, or AUTO."""
+    time_format: str | None = _option(
+        "TIME_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
+    )
+    """Format of times, or AUTO."""
+    timestamp_format: str | None = _option(
+        "TIMESTAMP_FORMAT",
+        "CSV JSON",
+        "AUTO",
+        codec=_CHARS_OR_AUTO,
+        check=_check_unambiguous,
+        min_length=1,
+        max_length=256,
+    )
+    """Format of timestamps, or AUTO."""
+    binary_format: Literal["HEX", "BASE64", "UTF8"] | None = _option(
+        "BINARY_FORMAT", "CSV JSON", "HEX", codec=Choice(quoted=False)
+    )
+    """How binary values are written as text."""
+    escape: str | None = _option(
+        "ESCAPE", "CSV", "NONE", codec=_CHARS_OR_NONE, check=_check_single_character, min_length=1, max_length=16
+    )
+    """The character that escapes others in every field, or NONE."""
+    escape_unenclosed_field: str | None = _option(
+        "ESCAPE_UNENCLOSED_FIELD",
+        "CSV",
+        "\\",
+        codec=_CHARS_OR_NONE,
+        check=_check_single_character,
+        min_length=1,
+        max_length=16,
+    )
+    """The character that escapes others in fields without enclosure, or NONE. By default the backslash."""
+    trim_space: bool | None = _option("TRIM_SPACE", "CSV JSON AVRO ORC PARQUET", False)
+    """Whether blanks around values are removed."""
+    field_optionally_enclosed_by: str | None = _option(
+        "FIELD_OPTIONALLY_ENCLOSED_BY",
+        "CSV",
+        "NONE",
+        codec=_CHARS_OR_NONE,
+        check=_check_quote,
+        min_length=1,
+        max_length=16,
+    )
+    """The single or double quote around texts, or NONE."""
+    null_if: list[Annotated[str, Field(max_length=1024)]] | None = _option(
+        "NULL_IF",
+        "CSV JSON AVRO ORC PARQUET",
+        lambda options: (r"\N",) if options.type == "CSV" else (),
+        codec=_NullIfCodec(),
+        max_length=100,
+    )
+    r"""Texts that stand for NULL, as they stand in the file. By default \N in CSV, and none elsewhere."""
+    error_on_column_count_mismatch: bool | None = _option("ERROR_ON_COLUMN_COUNT_MISMATCH", "CSV", True)
+    """Whether another number of fields than the table has columns is an error."""
+    replace_invalid_characters: bool | None = _option("REPLACE_INVALID_CHARACTERS", _ALL_TYPES, False)
+    """Whether invalid UTF-8 is replaced."""
+    empty_field_as_null: bool | None = _option("EMPTY_FIELD_AS_NULL", "CSV", True)
+    """Whether an empty field is NULL."""
+    skip_byte_order_mark: bool | None = _option("SKIP_BYTE_ORDER_MARK", "CSV JSON XML", True)
+    """Whether a byte order mark is skipped."""
+    encoding: (
+        Literal[
+            "BIG5", "EUCJP", "EUCKR", "GB18030", "IBM420", "IBM424", "IBM949", "ISO2022CN", "ISO2022JP", "ISO2022KR",
+            "ISO88591", "ISO88592", "ISO88595", "ISO88596", "ISO88597", "ISO88598", "ISO88599", "ISO885915", "KOI8R",
+            "SHIFTJIS", "UTF8", "UTF16", "UTF16BE", "UTF16LE", "UTF32", "UTF32BE", "UTF32LE", "WINDOWS1250",
+            "WINDOWS1251", "WINDOWS1252", "WINDOWS1253", "WINDOWS1254", "WINDOWS1255", "WINDOWS1256",
+        ]
+        | None
+    ) = _option("ENCODING", "CSV", "UTF8", codec=_EncodingCodec(quoted=False))  # fmt: skip
+    """Character set of the files."""
+    enable_octal: bool | None = _option("ENABLE_OCTAL", "JSON", False)
+    """Whether numbers may be octal."""
+    allow_duplicate: bool | None = _option("ALLOW_DUPLICATE", "JSON", False)
+    """Whether a field may occur twice in an object; the last one counts."""
+    strip_outer_array: bool | None = _option("STRIP_OUTER_ARRAY", "JSON", False)
+    """Whether the outermost brackets are removed, so that each item is a record."""
+    strip_null_values: bool | None = _option("STRIP_NULL_VALUES", "JSON", False)
+    """Whether fields and items that are null are removed."""
+    ignore_utf8_errors: bool | None = _option("IGNORE_UTF8_ERRORS", "JSON XML", False)
+    """Whether invalid UTF-8 is replaced: the older name of replaceInvalidCharacters."""
+    snappy_compression: bool | None = _option("SNAPPY_COMPRESSION", "PARQUET", True)
+    """Whether files that are unloaded are compressed by Snappy. Snowflake doesn't tell it afterwards."""
+    binary_as_text: bool | None = _option("BINARY_AS_TEXT", "PARQUET", True)
+    """Whether columns without a logical type are read as UTF-8 text."""
+    use_logical_type: bool | None = _option("USE_LOGICAL_TYPE", "PARQUET", False)
+    """Whether logical types in the files are heeded."""
+    use_vectorized_scanner: bool | None = _option("USE_VECTORIZED_SCANNER", "PARQUET", False)
+    """Whether the faster scanner is used."""
+    preserve_space: bool | None = _option("PRESERVE_SPACE", "XML", False)
+    """Whether blanks around the content of elements stay."""
+    strip_outer_element: bool | None = _option("STRIP_OUTER_ELEMENT", "XML", False)
+    """Whether the outermost element is removed, so that each one inside is a record."""
+    disable_snowflake_data: bool | None = _option("DISABLE_SNOWFLAKE_DATA", "XML", False)
+    """Whether Snowflake's own tags aren't recognised."""
+    disable_auto_convert: bool | None = _option("DISABLE_AUTO_CONVERT", "XML", False)
+    """Whether numbers and Booleans stay texts."""
+
+
+def option_fields(model: type[Model]) -> tuple[SpecField, ...]:
+    """Return the fields of a model that are file format options. TYPE is not included."""
+    return tuple(each for each in spec_fields(model) if isinstance(each.property, FormatOption))
+
+
+def _rules() -> Iterator[Rule]:
+    for each in option_fields(FormatOptions):
+        types = each.property.types  # type: ignore[attr-defined]  # always an Option here
+        if set(types) != set(_ALL_TYPES.split()):
+            type_list = " and ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
+            yield Rule(
+                f"!has(self.{each.name}) || self.type in {list(types)}",
+                f"{each.name} is an option of {type_list}",
+                each.name,
+            )
+    yield Rule(
+        "!has(self.compression) || (self.type == 'PARQUET' ? self.compression in ['AUTO', 'LZO', 'SNAPPY', 'NONE'] : "
+        "!(self.compression in ['LZO', 'SNAPPY']) && !(self.type == 'AVRO' && self.compression == 'BZ2'))",
+        "compression of PARQUET is AUTO, LZO, SNAPPY or NONE; no other type takes LZO and SNAPPY, and AVRO no BZ2",
+        "compression",
+    )
+    yield Rule(
+        "!(has(self.compression) && has(self.snappyCompression))",
+        "set at most one of compression and snappyCompression",
+        "snappyCompression",
+    )
+    yield Rule(
+        "!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader",
+        "a header is either skipped or parsed: set skipHeader to 0, or parseHeader to false",
+        "skipHeader",
+    )
+    yield Rule(
+        "!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters) || "
+        "!self.replaceInvalidCharacters",
+        "ignoreUtf8Errors and replaceInvalidCharacters mean the same: set one of them",
+        "ignoreUtf8Errors",
+    )
+
+
+FORMAT_RULES = tuple(_rules())
+"""Validation rules for combinations of options."""
+
+
+def delimiter_errors(options: FormatOptions) -> tuple[str, ...]:
+    """Return a validation error if one delimiter contains the other, which CEL cannot check."""
+    field, record = (
+        _CHARS_OR_NONE.canonical(each) for each in (options.field_delimiter or ",", options.record_delimiter or "\n")
+    )
+    if "NONE" in (field, record) or not (field in record or record in field):
+        return ()
+    return (f"fieldDelimiter {field!r} and recordDelimiter {record!r}: neither may contain the other",)

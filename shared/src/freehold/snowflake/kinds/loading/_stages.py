@@ -1,0 +1,203 @@
+"""Fields shared by internal and external stages: the directory table and the file format.
+
+Source: "CREATE STAGE", "ALTER STAGE" and "DESCRIBE STAGE" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from pydantic import ConfigDict
+
+from freehold.api.common import Reference
+from freehold.api.model import Model
+from freehold.api.resource import Domain, Rule, exactly_one, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split, split_in_schema
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.loading import _format_options
+from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, unescape_described
+from freehold.snowflake.model.composite_fields import PropertyGroup, describe_group
+from freehold.snowflake.model.fields import checked, custom, prop, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Reset, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES
+
+DETAIL = "describe"
+"""Key of the DESCRIBE query among a stage's detail queries. Each row has a parent, a property and a value."""
+
+
+# --- File format ---
+
+
+class InlineFormat(FormatOptions):
+    """A file format type and options that are declared on the stage."""
+
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(*FORMAT_RULES))
+
+
+class FileFormatUse(Model):
+    """The file format of a stage, named or inline."""
+
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("formatName", "formatRef", "options")))
+
+    format_name: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    """Fully-qualified name of a file format as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must
+    be."""
+    format_ref: Reference | None = ref("FileFormat", resolves_to="format_name", qualified=True)
+    """The FileFormat, in place of its name."""
+    options: InlineFormat | None = None
+    """A type with its options, which belong to the stage alone. Options that are left out have their defaults."""
+
+
+_FORMAT_NAME = "FORMAT_NAME"
+
+
+class _FileFormatCodec(PropertyGroup):
+    """Codec for a named or inline file format."""
+
+    def __init__(self) -> None:
+        super().__init__(InlineFormat)
+
+    def canonical(self, value: FileFormatUse) -> Mapping[str, Any]:
+        if value.format_name:
+            return {_FORMAT_NAME: split(value.format_name)}
+        return super().canonical(value.options) if value.options else {}
+
+    def render(self, value: Any) -> Sql:
+        options = self.canonical(value) if isinstance(value, FileFormatUse) else value
+        if _FORMAT_NAME in options:
+            return sql.sql("(FORMAT_NAME = {name})", name=sql.identifier(*options[_FORMAT_NAME]))
+        return super().render(options)
+
+    def matches(self, desired: Mapping[str, Any], observed: Mapping[str, object] | None) -> bool:
+        if observed is not None and (_FORMAT_NAME in desired or observed.get(_FORMAT_NAME)):
+            return _format_name_parts(observed) in (desired.get(_FORMAT_NAME), UNKNOWN)
+        return super().matches(desired, observed)
+
+    def parts(self, value: FileFormatUse, /) -> Iterable[tuple[str, Any]]:
+        return ((f"options.{name}", part) for name, part in super().parts(value.options)) if value.options else ()
+
+
+def _format_name_parts(observed: Mapping[str, object]) -> object:
+    """Return the name parts of the format in DESCRIBE output, None if it has no name, or UNKNOWN if unparsable."""
+    text = str(observed.get(_FORMAT_NAME) or "")
+    try:
+        return split(text) if text else None
+    except InvalidName:
+        return UNKNOWN
+
+
+_FORMAT_CODEC = _FileFormatCodec()
+
+
+def _observe_format(observation: Observation) -> object:
+    properties = describe_group(DETAIL, "STAGE_FILE_FORMAT")(observation)
+    if not isinstance(properties, Mapping):
+        return UNKNOWN
+    return {name: unescape_described(value) if isinstance(value, str) else value for name, value in properties.items()}
+
+
+def _format_clause(use: FileFormatUse) -> Sql | None:
+    # There is no clause while the reference is unresolved.
+    return sql.sql("FILE_FORMAT = {use}", use=_FORMAT_CODEC.render(use)) if use.format_name or use.options else None
+
+
+def file_format() -> Any:
+    """Declare the fileFormat field."""
+    return prop(
+        "FILE_FORMAT",
+        observe=_observe_format,
+        codec=_FORMAT_CODEC,
+        clause=_format_clause,
+        # There is no UNSET, so reset to the default of a new stage.
+        reset=Reset(from_spec=lambda _spec: {"TYPE": "CSV"}),
+        details=(DETAIL,),
+    )
+
+
+def format_errors(spec: Any) -> tuple[str, ...]:
+    """Return the validation errors of an inline file format that CEL cannot check."""
+    use: FileFormatUse | None = spec.file_format
+    errors = _format_options.delimiter_errors(use.options) if use and use.options else ()
+    return tuple(f"spec.fileFormat.options: {each}" for each in errors)
+
+
+# --- Directory table ---
+
+
+class Directory(Model):
+    """Settings of the directory table, which lists the files on a stage."""
+
+    enable: bool = prop("ENABLE", required=True)
+    """Whether there is one. Streams on a stage without one fail."""
+
+
+def _observe_directory(observation: Observation) -> object:
+    properties = describe_group(DETAIL, "DIRECTORY")(observation)
+    if properties is not UNKNOWN:
+        return properties
+    enabled = observation.row.get("directory_enabled")
+    return UNKNOWN if enabled is None else {"ENABLE": enabled}
+
+
+def _set_directory(target: Target, desired: Directory | None, _observed: object) -> Sequence[Sql]:
+    """Build SET DIRECTORY. It accepts only ENABLE and resets the other options to their defaults."""
+    enable = sql.boolean(desired.enable if desired else False)
+    return (target.alter(sql.sql("SET DIRECTORY = (ENABLE = {enable})", enable=enable)),)
+
+
+def directory(model: type[Directory]) -> Any:
+    """Declare the directory field with the options of `model`."""
+    group = PropertyGroup(model)
+    return custom(
+        alter=_set_directory,
+        observe=_observe_directory,
+        source="describe.DIRECTORY",
+        codec=group,
+        clause=lambda value: sql.sql("DIRECTORY = {group}", group=group.render(value)),
+        details=(DETAIL,),
+        recreate_when=group.requires_recreate,
+    )
+
+
+def directory_rule(*options: str) -> Rule:
+    """Return a rule that allows the given options only if the directory table is enabled."""
+    unset = " && ".join(f"!has(self.{each})" for each in options)
+    return Rule(f"self.enable || ({unset})", f"{', '.join(options)}: set enable to true, or leave them out", "enable")
+
+
+def adoption_check(type_prefix: str, other_kind: str) -> Callable[[Observation], str | None]:
+    """Return an adoption check that accepts only permanent stages of one type.
+
+    Args:
+        type_prefix: Prefix of the `type` column in SHOW STAGES.
+        other_kind: Kind to suggest for a stage of another type.
+    """
+
+    def check(observation: Observation) -> str | None:
+        stage_type = str(observation.row.get("type"))
+        if stage_type.startswith(type_prefix) and "TEMPORARY" not in stage_type:
+            return None
+        return f"it is a stage of type {stage_type}: use another name, or declare an {other_kind}"
+
+    return check
+
+
+stage_kind = partial(
+    Kind,
+    domain=Domain.SCHEMA,
+    object_type="STAGE",
+    level=Scope.SCHEMA,
+    shown_in_pages=False,
+    create_or_alter=True,
+    separator=" ",
+    details={DETAIL: Target.describe},
+    rules=IN_SCHEMA_RULES,
+    faults=format_errors,
+)
+"""Declare a stage kind. Internal and external stages share one namespace."""

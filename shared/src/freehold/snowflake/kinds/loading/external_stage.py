@@ -1,0 +1,274 @@
+"""The ExternalStage kind."""
+
+from __future__ import annotations
+
+import operator
+from typing import Annotated, Any, Literal
+
+from pydantic import ConfigDict, StringConstraints
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import Rule, at_most_one, exactly_one, only_when, with_cel_rules
+from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.kinds.loading._stages import (
+    DETAIL,
+    Directory,
+    FileFormatUse,
+    adoption_check,
+    directory,
+    directory_rule,
+    file_format,
+    stage_kind,
+)
+from freehold.snowflake.model.codecs import Codec, Identifier
+from freehold.snowflake.model.composite_fields import PropertyGroup, describe_group_property
+from freehold.snowflake.model.fields import comment, prop, ref
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Reset, set_to
+from freehold.snowflake.model.secrets import SecretKeyReference, secret
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+
+NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=4096)]
+
+
+class _UrlCodec(Codec):
+    """Codec for a stage URL. A trailing slash is ignored."""
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        return not _url_changed(observed, desired)
+
+
+def _url_changed(old: str, new: str) -> bool:
+    return old.rstrip("/") != new.rstrip("/")
+
+
+def _is_removed(_old: object, new: object) -> bool:
+    """Return whether a field was removed. For fields that ALTER can change but not unset, this requires recreation."""
+    return new is None
+
+
+def _observe_credentials(observation: Observation) -> object:
+    """Return None if the stage has no credentials, and otherwise UNKNOWN, because their values cannot be read."""
+    return None if observation.row.get("has_credentials") == "N" else UNKNOWN
+
+
+class StageCredentials(Model):
+    """Credentials for the cloud storage service."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule(
+                "has(self.awsKeyId) == has(self.awsSecretKey)", "awsKeyId and awsSecretKey go together", "awsSecretKey"
+            ),
+            Rule("!has(self.awsToken) || has(self.awsKeyId)", "awsToken needs awsKeyId and awsSecretKey", "awsToken"),
+            exactly_one("awsKeyId", "awsRole", "azureSasToken"),
+        )
+    )
+
+    aws_key_id: SecretKeyReference | None = secret("AWS_KEY_ID")
+    """Key of a Secret that holds the id of an access key of AWS."""
+    aws_secret_key: SecretKeyReference | None = secret("AWS_SECRET_KEY")
+    """Key of a Secret that holds the secret part of it."""
+    aws_token: SecretKeyReference | None = secret("AWS_TOKEN")
+    """Key of a Secret that holds the session token that belongs to it, where it is temporary."""
+    aws_role: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ROLE)] | None = prop("AWS_ROLE")
+    """ARN of a role that Snowflake takes on."""
+    azure_sas_token: SecretKeyReference | None = secret("AZURE_SAS_TOKEN")
+    """Key of a Secret that holds a shared access signature of Azure."""
+
+
+class ExternalEncryption(Model):
+    """How the files are encrypted."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            only_when(
+                ("kmsKeyId",),
+                "self.type in ['AWS_SSE_KMS', 'GCS_SSE_KMS']",
+                "kmsKeyId needs type AWS_SSE_KMS or GCS_SSE_KMS",
+            ),
+            Rule(
+                "(self.type in ['AWS_CSE', 'AZURE_CSE']) == has(self.masterKey)",
+                "set masterKey exactly where type is AWS_CSE or AZURE_CSE",
+                "masterKey",
+            ),
+        )
+    )
+
+    type: Literal["AWS_CSE", "AWS_SSE_S3", "AWS_SSE_KMS", "GCS_SSE_KMS", "AZURE_CSE", "NONE"] = prop(
+        "TYPE", required=True
+    )
+    """Where and with whose key."""
+    master_key: SecretKeyReference | None = secret("MASTER_KEY")
+    """Key of a Secret that holds the key, in Base64, that files are encrypted with before they are sent."""
+    kms_key_id: NonEmptyString | None = prop("KMS_KEY_ID")
+    """The key of the cloud's key management; by default the one of the bucket."""
+
+
+class ExternalDirectory(Directory):
+    """Settings of the directory table of an external stage."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            directory_rule(
+                "autoRefresh",
+                "refreshOnCreate",
+                "notificationIntegration",
+                "notificationIntegrationRef",
+                "awsSnsTopic",
+            ),
+            at_most_one("notificationIntegration", "notificationIntegrationRef"),
+        )
+    )
+
+    refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
+    """Whether it is filled at creation. By default it is."""
+    auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
+    """Whether it is refreshed when the cloud tells of changes. No change leads from one to the other."""
+    notification_integration: Name | None = prop("NOTIFICATION_INTEGRATION", recreate_when=operator.ne)
+    """Notification integration that tells of changes, on Google Cloud and Azure, as it is stored."""
+    notification_integration_ref: Reference | None = ref(
+        "QueueNotificationIntegration", resolves_to="notification_integration"
+    )
+    """QueueNotificationIntegration, in place of its name."""
+    aws_sns_topic: Annotated[str, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
+        "AWS_SNS_TOPIC", recreate_when=operator.ne
+    )
+    """ARN of the SNS topic that tells of changes, on Amazon S3."""
+
+
+class ExternalStageSpec(InSchemaSpec):
+    """A place for files in a bucket or container of a cloud."""
+
+    url: Annotated[
+        str,
+        StringConstraints(max_length=4096, pattern=r"^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])"),
+    ] = prop("URL", show="url", codec=_UrlCodec(), recreate_when=_url_changed, required=True)
+    """Where the files are: s3://bucket/path/, gcs://bucket/path/, azure://account.blob.core.windows.net/container/."""
+    endpoint: NonEmptyString | None = prop("ENDPOINT", show="endpoint", recreate_when=operator.ne)
+    """Host of a storage that speaks the protocol of S3, for s3compat:// only."""
+    aws_access_point_arn: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
+        "AWS_ACCESS_POINT_ARN",
+        observe=describe_group_property(DETAIL, "AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
+        details=(DETAIL,),
+        recreate_when=_is_removed,
+    )
+    """ARN of the access point of S3 that leads to the files. It can be changed, and not be taken away."""
+    storage_integration: Name | None = prop(
+        "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), recreate_when=_is_removed
+    )
+    """Storage integration that has access to the files. It can be changed, and not be taken away."""
+    storage_integration_ref: Reference | None = ref("StorageIntegrationAWS", resolves_to="storage_integration")
+    """StorageIntegrationAWS, in place of its name."""
+    credentials: StageCredentials | None = prop(
+        "CREDENTIALS",
+        codec=PropertyGroup(StageCredentials),
+        observe=_observe_credentials,
+        recreate_when=_is_removed,
+        secret=True,
+        on_change=True,
+    )
+    """Credentials of the cloud, for a stage without a storage integration, which would need none. They can be changed,
+    and not be taken away."""
+    encryption: ExternalEncryption | None = prop(
+        "ENCRYPTION", codec=PropertyGroup(ExternalEncryption), reset=Reset(from_spec=lambda _spec: {"TYPE": "NONE"})
+    )
+    """How the files are encrypted. Snowflake doesn't tell it afterwards."""
+    use_privatelink_endpoint: bool | None = prop(
+        "USE_PRIVATELINK_ENDPOINT",
+        observe=describe_group_property(DETAIL, "USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
+        details=(DETAIL,),
+        reset=set_to(False),
+    )
+    """Whether the way to the files is private. A storage integration says that itself."""
+    directory: ExternalDirectory | None = directory(ExternalDirectory)
+    """The directory table, which lists the files."""
+    file_format: FileFormatUse | None = file_format()
+    """How the files are read."""
+    comment: str | None = comment(reset=set_to(""))
+    """A note for people."""
+
+
+_IS_AMAZON_S3 = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"
+_HAS_INTEGRATION = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
+
+EXTERNAL_STAGE = stage_kind(
+    spec=ExternalStageSpec,
+    # Dropping an external stage does not delete its files.
+    holds_data=False,
+    short_names=("xstg",),
+    rules=(
+        *IN_SCHEMA_RULES,
+        at_most_one("storageIntegration", "storageIntegrationRef", "credentials"),
+        Rule(
+            f"!({_HAS_INTEGRATION}) || !has(self.usePrivatelinkEndpoint)",
+            "a storage integration says itself whether the way is private: leave usePrivatelinkEndpoint out",
+            "usePrivatelinkEndpoint",
+        ),
+        Rule(
+            "self.url.startsWith('s3compat://') == has(self.endpoint)",
+            "set endpoint exactly where url begins with s3compat://",
+            "endpoint",
+        ),
+        Rule(
+            f"!self.url.startsWith('s3compat://') || (!({_HAS_INTEGRATION}) && !has(self.encryption))",
+            "a stage at s3compat:// takes neither a storage integration nor encryption",
+            "url",
+        ),
+        only_when(
+            ("awsAccessPointArn",),
+            _IS_AMAZON_S3,
+            "awsAccessPointArn needs a url at Amazon S3",
+        ),
+        Rule(
+            "!self.url.startsWith('gcs://') || !has(self.credentials)",
+            "a stage at gcs:// takes no credentials: use a storage integration",
+            "credentials",
+        ),
+        Rule(
+            "!has(self.credentials) || (has(self.credentials.azureSasToken) == self.url.startsWith('azure') && "
+            "(!self.url.startsWith('s3compat://') || "
+            "(has(self.credentials.awsKeyId) && !has(self.credentials.awsToken))))",
+            "credentials are of another cloud than url: azureSasToken at Azure, the others at Amazon S3, and awsKeyId "
+            "with awsSecretKey alone at s3compat://",
+            "credentials",
+        ),
+        Rule(
+            "!has(self.encryption) || self.encryption.type == 'NONE' || "
+            "(self.encryption.type.startsWith('AWS_') && self.url.startsWith('s3')) || "
+            "(self.encryption.type.startsWith('GCS_') && self.url.startsWith('gcs')) || "
+            "(self.encryption.type.startsWith('AZURE_') && self.url.startsWith('azure'))",
+            "encryption is of another cloud than url",
+            "encryption",
+        ),
+        Rule(
+            f"!has(self.directory) || !has(self.directory.awsSnsTopic) || ({_IS_AMAZON_S3})",
+            "awsSnsTopic needs a url at Amazon S3",
+            "directory",
+        ),
+        Rule(
+            "!has(self.directory) || !(has(self.directory.notificationIntegration) || "
+            "has(self.directory.notificationIntegrationRef)) || self.url.startsWith('gcs') || "
+            "self.url.startsWith('azure')",
+            "a notification integration needs a url at Google Cloud or Azure; at Amazon S3 use awsSnsTopic",
+            "directory",
+        ),
+        Rule(
+            "!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || "
+            "self.url.startsWith('s3') || has(self.directory.notificationIntegration) || "
+            "has(self.directory.notificationIntegrationRef)",
+            "autoRefresh at Google Cloud or Azure needs notificationIntegration, which tells of changes",
+            "directory",
+        ),
+    ),
+    # Snowflake only accepts changes to these access settings together with the URL.
+    companions=dict.fromkeys(("storageIntegration", "credentials", "encryption", "awsAccessPointArn"), ("url",)),
+    unseen={
+        "directory.notificationIntegration": (
+            lambda spec: getattr(spec.directory, "notification_integration", None),
+            None,
+        )
+    },
+    adoptable=adoption_check("EXTERNAL", "InternalStage"),
+)

@@ -1,0 +1,47 @@
+"""The FileFormat kind."""
+
+from __future__ import annotations
+
+from freehold.api.resource import Domain
+from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, delimiter_errors
+from freehold.snowflake.model.fields import comment
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.model.steps import FieldDiff, Step
+
+
+class FileFormatSpec(FormatOptions, InSchemaSpec):
+    """How files are read and written: what they are, and how values stand in them."""
+
+    comment: str | None = comment(reset=set_to(""))
+    """A note for people."""
+
+
+def _order_parse_header(
+    _target: Target, _observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+) -> tuple[Step, ...]:
+    """Order the steps so that SKIP_HEADER and PARSE_HEADER are never active together.
+
+    PARSE_HEADER has a separate statement, which runs last when turned on and first when turned off.
+    """
+    turned_off = any(each.field.attribute == "parse_header" and not each.desired for each in differences)
+    return steps[::-1] if turned_off else steps
+
+
+FILE_FORMAT = Kind(
+    spec=FileFormatSpec,
+    domain=Domain.SCHEMA,
+    object_type="FILE FORMAT",
+    level=Scope.SCHEMA,
+    holds_data=False,
+    short_names=("ff",),
+    shown_in_pages=False,
+    create_or_alter=True,
+    separator=" ",
+    rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
+    around_alter=_order_parse_header,
+    faults=delimiter_errors,
+)

@@ -1,0 +1,1 @@
+"""Tasks, alerts and streams."""

@@ -1,0 +1,351 @@
+"""Task graphs: the predecessor, finalizer and suspend fields, and the order in which a graph is changed.
+
+The root task is suspended first and resumed last. Source: "Create a sequence of tasks with a task graph" in the
+Snowflake documentation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import orjson
+from pydantic import ConfigDict, Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, split
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import ref
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
+from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Property, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.steps import FieldDiff, Step
+
+GRAPH_DETAIL = "graph"
+"""Key of the graph query among a task's detail queries."""
+
+TaskName = tuple[str, ...]
+"""Exact name parts of a task."""
+
+
+def graph_query(target: Target) -> Sql:
+    """Build the query for all tasks in a task's schema, which contains its entire graph."""
+    return sql.sql("SHOW TASKS IN SCHEMA {schema}", schema=sql.identifier(*target.parts[:-1]))
+
+
+def parse_task_names(raw: object) -> tuple[TaskName, ...]:
+    """Parse a JSON list of qualified task names from SHOW TASKS."""
+    names = orjson.loads(raw) if isinstance(raw, str) and raw else ()
+    return tuple(sorted(path for each in names if (path := _parse_task_name(each))))
+
+
+def finalized_root_of(row: Row) -> TaskName | None:
+    """Return the root task that a finalizer task belongs to, or None."""
+    relations = row.get("task_relations")
+    root = orjson.loads(relations).get("FinalizedRootTask") if isinstance(relations, str) and relations else None
+    return _parse_task_name(root) if root else None
+
+
+def _parse_task_name(raw: object) -> TaskName | None:
+    try:
+        return split(str(raw))
+    except InvalidName:
+        return None
+
+
+@dataclass(frozen=True, slots=True)
+class _TaskGraph:
+    """The SHOW TASKS rows of a schema, by task name."""
+
+    rows: Mapping[str, Row]
+
+    def roots(self, names: Iterable[str]) -> Iterator[str]:
+        """Yield the roots of the given tasks' graphs. During a change, a graph can have several roots or cycles."""
+        pending, seen = list(names), set[str]()
+        while pending:
+            name = pending.pop()
+            if name in seen or name not in self.rows:
+                continue
+            seen.add(name)
+            upstream = self._upstream(self.rows[name])
+            pending += upstream
+            if not upstream:
+                yield name
+
+    def started_roots(self, names: Iterable[str]) -> list[str]:
+        """Return the started roots of the given tasks' graphs."""
+        return sorted(name for name in self.roots(names) if self.rows[name].get("state") == "started")
+
+    def is_linked(self, name: str) -> bool:
+        """Return whether a task has a predecessor, successor or finalizer relation."""
+        return any(name in (task, upstream) for task, row in self.rows.items() for upstream in self._upstream(row))
+
+    def _upstream(self, row: Row) -> list[str]:
+        root = finalized_root_of(row)
+        return [path[-1] for path in (*parse_task_names(row.get("predecessors")), *((root,) if root else ()))]
+
+
+def _build_graph(rows: Iterable[Row]) -> _TaskGraph:
+    return _TaskGraph({str(row["name"]): row for row in rows})
+
+
+_CLAUSE_ORDER = (
+    "SUSPEND", "UNSET", "REMOVE WHEN", "MODIFY WHEN", "MODIFY AS", "SET EXECUTE", "ADD AFTER", "REMOVE AFTER",
+    "SET FINALIZE", "SET", "RESUME",
+)  # fmt: skip
+"""Order of the ALTER clauses for one task.
+
+A task that keeps a predecessor is never without one in between. A schedule or FINALIZE is set only once the task has no
+predecessors.
+"""
+
+
+def around_alter(
+    target: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+) -> tuple[Step, ...]:
+    """Sort the steps into an order that Snowflake accepts, and suspend the started root tasks around them."""
+    prefix = f"ALTER TASK {target.name} "
+    clauses = [step.statement.text.removeprefix(prefix) for step in steps]
+    ordered = tuple(
+        step for _, step in sorted(zip(map(_clause_rank, clauses), steps, strict=True), key=lambda each: each[0])
+    )
+    graph = _build_graph((observation.details or {}).get(GRAPH_DETAIL) or (observation.row,))
+    started = graph.started_roots([target.parts[-1], *_joined_tasks(differences)])
+    if target.parts[-1] in started and "SUSPEND" in clauses:
+        started.remove(target.parts[-1])
+    return (*_suspend_steps(target, started), *ordered, *_resume_steps(target, started))
+
+
+def around_drop(target: Target, rows: tuple[Row, ...]) -> tuple[Step, ...]:
+    """Return the steps that suspend root tasks before a drop and resume them afterward.
+
+    DROP detaches the task's successors and suspends those without another predecessor.
+    """
+    started = _build_graph(rows).started_roots([target.parts[-1]])
+    others = [name for name in started if name != target.parts[-1]]
+    return (*_suspend_steps(target, started), *_resume_steps(target, others))
+
+
+def owner_privileges(target: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
+    """Return the privileges that the owner of a started root task needs. Other tasks need none."""
+    graph, name = _build_graph(rows), target.parts[-1]
+    if graph.started_roots([name]) != [name]:
+        return ()
+    serverless = graph.rows[name].get("warehouse") in (None, "", "null")
+    return ("EXECUTE TASK", "EXECUTE MANAGED TASK") if serverless else ("EXECUTE TASK",)
+
+
+def transfer_blocker(target: Target, rows: tuple[Row, ...]) -> str:
+    """Return the reason a task's ownership cannot be transferred, or an empty string.
+
+    A transfer removes the task from its graph, which would change other tasks.
+    """
+    if not _build_graph(rows).is_linked(target.parts[-1]):
+        return ""
+    return (
+        "is part of a graph, which its transfer would cut apart: take it out first, or suspend the root and run GRANT "
+        f"OWNERSHIP ON ALL TASKS IN SCHEMA {sql.identifier(*target.parts[:-1])}, which keeps graphs whole"
+    )
+
+
+def _clause_rank(clause: str) -> int:
+    return next((index for index, verb in enumerate(_CLAUSE_ORDER) if clause.startswith(verb)), len(_CLAUSE_ORDER))
+
+
+def _joined_tasks(differences: Iterable[FieldDiff]) -> Iterator[str]:
+    """Yield the desired predecessors and finalized root, whose graphs the task is joining."""
+    for each in differences:
+        if each.field.attribute == "after":
+            yield from (path[-1] for path in each.desired or ())
+        elif each.field.attribute == "finalize_name" and each.desired:
+            yield each.desired[-1]
+
+
+def _suspend_steps(target: Target, names: Collection[str]) -> Iterator[Step]:
+    return (Step(_sibling(target, name).alter(sql.keywords("SUSPEND"))) for name in names)
+
+
+def _resume_steps(target: Target, names: Collection[str]) -> Iterator[Step]:
+    """Resume the target task first, because no task in a graph can be resumed while its root is started."""
+    target_first = sorted(names, key=lambda name: name != target.parts[-1])
+    return (Step(resume(task), resumes=task) for task in (_sibling(target, name) for name in target_first))
+
+
+def resume(task: Target) -> Sql:
+    """Build the statement that resumes a task. It has no effect on a started task."""
+    return task.alter(sql.keywords("RESUME"))
+
+
+def _sibling(target: Target, name: str) -> Target:
+    return Target(target.object_type, (*target.parts[:-1], name))
+
+
+SUSPENDED_DUE_TO_ERRORS = "SUSPENDED_DUE_TO_ERRORS"
+"""The last_suspended_reason of a task that Snowflake suspended after failed runs."""
+
+
+# --- Graph fields ---
+
+
+class Predecessor(Model):
+    """A task that another one runs after."""
+
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("ref", "name")))
+
+    ref: Reference | None = ref("Task", resolves_to="name", same_schema=True)
+    """The Task, in place of its name."""
+    name: Name | None = None
+    """Its stored name. It lies in the same schema."""
+
+
+class _TaskNameCodec(Codec):
+    """Codec for the name parts of a task."""
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+class _TaskSetCodec(_TaskNameCodec):
+    """Codec for a set of tasks."""
+
+    def canonical(self, value: Any) -> tuple[TaskName, ...]:
+        return tuple(sorted(set(value)))
+
+
+def _in_same_schema(spec: Any, name: str | None) -> TaskName | None:
+    """Return the name parts of a task in the spec's schema, or None while any part is unresolved."""
+    parts = tuple(each for each in (spec.database_name, spec.schema_name, name) if each)
+    return parts if len(parts) == Scope.SCHEMA.value else None
+
+
+def _desired_predecessors(spec: Any) -> tuple[TaskName, ...] | None:
+    names = [_in_same_schema(spec, each.name) for each in spec.after or ()]
+    return tuple(each for each in names if each) if names and all(names) else None
+
+
+def _alter_predecessors(target: Target, desired: Sequence[TaskName] | None, observed: object) -> Iterator[Sql]:
+    """Add new predecessors before removing old ones, so that the task never becomes a root in between."""
+    current = set(observed) if isinstance(observed, tuple) else set()
+    desired_set = set(desired or ())
+    for verb, tasks in (("ADD AFTER", desired_set - current), ("REMOVE AFTER", current - desired_set)):
+        if tasks:
+            names = sql.join((sql.identifier(*each) for each in sorted(tasks)), ", ")
+            yield target.alter(sql.sql("{verb} {names}", verb=sql.keywords(verb), names=names))
+
+
+def _alter_finalize(target: Target, desired: TaskName | None, _observed: object) -> Sequence[Sql]:
+    if desired is None:
+        return (target.alter(sql.keywords("UNSET FINALIZE")),)
+    return (target.alter(sql.sql("SET FINALIZE = {root}", root=sql.identifier(*desired))),)
+
+
+def _observe_predecessors(observation: Observation) -> object:
+    return parse_task_names(observation.row["predecessors"]) if "predecessors" in observation.row else UNKNOWN
+
+
+# Both fields are set right after creation. Setting them in CREATE would require suspending the graph before Freehold
+# owns the task.
+
+
+def predecessors_field() -> Any:
+    """Declare the field for a task's predecessors."""
+    return Field(
+        default=None,
+        json_schema_extra=Property(
+            alter=lambda *args: tuple(_alter_predecessors(*args)),
+            observe=_observe_predecessors,
+            source="show.predecessors",
+            codec=_TaskSetCodec(),
+            create=False,
+            separate_statement=True,
+            derived=_desired_predecessors,
+        ),
+        min_length=1,
+        max_length=100,
+    )
+
+
+def finalize_field() -> Any:
+    """Declare the field for the root task that a finalizer task belongs to."""
+    return Field(
+        default=None,
+        json_schema_extra=Property(
+            alter=_alter_finalize,
+            observe=lambda observation: finalized_root_of(observation.row),
+            source="show.task_relations",
+            codec=_TaskNameCodec(),
+            create=False,
+            separate_statement=True,
+            derived=lambda spec: _in_same_schema(spec, spec.finalize_name),
+        ),
+    )
+
+
+# --- State field ---
+
+
+class _StateCodec(Codec):
+    """Codec that converts the suspend flag to the state that SHOW prints."""
+
+    def canonical(self, value: Any) -> str:
+        return {True: "suspended", False: "started"}.get(value, str(value).lower())
+
+
+def _observe_state(observation: Observation) -> object:
+    state = str(observation.row.get("state") or "")
+    failed = state.lower() == "suspended" and observation.row.get("last_suspended_reason") == SUSPENDED_DUE_TO_ERRORS
+    return SUSPENDED_DUE_TO_ERRORS if failed else state or UNKNOWN
+
+
+_RESUME_TRIGGER_FIELDS = (
+    "sqlStatement", "warehouseName", "when", "schedule", "config", "userTaskTimeoutMs", "suspendTaskAfterNumFailures",
+    "userTaskManagedInitialWarehouseSize", "executeAsUser",
+)  # fmt: skip
+"""Fields whose change may fix a failing task."""
+
+
+def _state_action(verb: str) -> AlterAction:
+    return AlterAction(verb, sql.keywords(""), statement=lambda target: target.alter(sql.keywords(verb)))
+
+
+_SUSPEND, _RESUME = _state_action("SUSPEND"), _state_action("RESUME")
+
+
+def _diff_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> Iterator[ItemDiff]:
+    if spec.suspend is None:
+        return
+    desired = "suspended" if spec.suspend else "started"
+    failed = observed == SUSPENDED_DUE_TO_ERRORS.lower()
+    if observed == desired or (failed and spec.suspend):
+        return
+    yield ItemDiff(
+        path="",
+        desired=desired,
+        observed=observed,
+        # Resume a failed task only after a spec change. Otherwise it would keep failing.
+        change=Change.CONFIRMED_DESTRUCTIVE if failed else Change.ALTER,
+        actions=(_SUSPEND if spec.suspend else _RESUME,),
+        message="is false, and Snowflake has suspended the task since its runs failed" if failed else "",
+        remedy="mend what fails; a change of the spec, or ALTER TASK ... RESUME, lets it run again" if failed else "",
+        causes=_RESUME_TRIGGER_FIELDS,
+    )
+
+
+def suspend_field() -> Any:
+    """Declare the suspend field."""
+    return Field(
+        default=None,
+        json_schema_extra=Property(
+            codec=_StateCodec(),
+            observe=_observe_state,
+            source="show.state",
+            create=False,
+            diff=_diff_suspend,
+            reset=KEEP,
+        ),
+    )

@@ -1,0 +1,73 @@
+"""The StreamOnTable kind."""
+
+from __future__ import annotations
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, exactly_one, only_when
+from freehold.base import identifiers
+from freehold.snowflake.kinds.pipelines import _streams
+from freehold.snowflake.kinds.pipelines._streams import TimeTravelPoint
+from freehold.snowflake.model.fields import checked, comment, ref, tags, unsupported
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+
+
+class StreamOnTableSpec(InSchemaSpec):
+    """What has changed in a table since the stream was read last. Only its comment can be altered."""
+
+    table_name: Name | None = _streams.source("TABLE", lambda spec: spec.table_name)
+    """The table's stored name. It lies in the schema of the stream, unless sourceSchemaName says otherwise."""
+    table_ref: Reference | None = ref(
+        "Table", resolves_to="table_name", container_fields=("source_database_name", "source_schema_name")
+    )
+    """The Table, in place of its names."""
+    source_database_name: Name | None = checked(identifiers.validate_name, default=None)
+    """Stored name of the table's database, by default that of the stream."""
+    source_schema_name: Name | None = checked(identifiers.validate_name, default=None)
+    """Stored name of the table's schema, by default that of the stream."""
+    at: TimeTravelPoint | None = _streams.point()
+    """Where in the past it begins, as far as Time Travel reaches back. Acts at creation only. By default now."""
+    append_only: bool | None = _streams.mode("APPEND_ONLY")
+    """Whether it tells of added rows alone. By default false."""
+    show_initial_rows: bool | None = _streams.initial_rows()
+    """Whether it first tells all rows that are there. Acts at creation only."""
+    comment: str | None = comment()
+    """A note for people."""
+    copy_grants: bool | None = unsupported("a stream is never replaced, so that its grants stay: leave it out")
+    """Keep privileges when the stream is replaced."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+STREAM_ON_TABLE = Kind(
+    spec=StreamOnTableSpec,
+    domain=Domain.SCHEMA,
+    object_type="STREAM",
+    level=Scope.SCHEMA,
+    holds_data=True,
+    short_names=("sot",),
+    rules=(
+        *IN_SCHEMA_RULES,
+        exactly_one("tableRef", "tableName"),
+        only_when(
+            ("sourceDatabaseName", "sourceSchemaName"),
+            "has(self.tableName)",
+            "tableRef says where the table lies: leave sourceDatabaseName and sourceSchemaName out",
+        ),
+        only_when(
+            ("sourceDatabaseName",),
+            "has(self.sourceSchemaName)",
+            "name the table's schema, too: set sourceSchemaName",
+        ),
+    ),
+    unseen={"at": (lambda spec: spec.at, None), "showInitialRows": (lambda spec: spec.show_initial_rows, False)},
+    foundation=lambda target, spec: (
+        "Table",
+        (spec.source_database_name or target.parts[0], spec.source_schema_name or target.parts[1], spec.table_name),
+    ),
+    unfit={"is_event": "an event table", "is_dynamic": "a dynamic table", "is_external": "an external table"},
+    volatile=_streams.VOLATILE,
+    adoptable=_streams.adoption_check("Table"),
+    ailment=_streams.broken_reason,
+)

@@ -1,0 +1,308 @@
+"""The Task kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import Any, Literal
+
+import orjson
+from pydantic.alias_generators import to_camel
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.base import schedules, sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import LogLevel
+from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize, rank
+from freehold.snowflake.kinds.pipelines._task_graph import (
+    GRAPH_DETAIL,
+    Predecessor,
+    around_alter,
+    around_drop,
+    finalize_field,
+    graph_query,
+    owner_privileges,
+    predecessors_field,
+    resume,
+    suspend_field,
+    transfer_blocker,
+)
+from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier, ScheduleCodec
+from freehold.snowflake.model.composite_fields import SESSION_PARAMETERS, known_parameters_rule, parameters
+from freehold.snowflake.model.fields import comment, custom, parameter, prop, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import Reset, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql import lexer
+
+
+class _ConfigCodec(Codec):
+    """Codec for a JSON object, which is compared by value."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.dollar_quoted(str(value))
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        try:
+            return observed is not None and bool(orjson.loads(desired) == orjson.loads(observed))
+        except orjson.JSONDecodeError:
+            return bool(desired == observed)
+
+
+def _check_config(text: str) -> None:
+    if "$$" in text:
+        raise ValueError(r"it is put between $$, so it can't hold that: write one as \u0024")
+    try:
+        parsed = orjson.loads(text)
+    except orjson.JSONDecodeError as error:
+        raise ValueError(f"it is no JSON: {error}") from error
+    if not isinstance(parsed, dict):
+        raise ValueError("a JSON object is needed")  # noqa: TRY004 - field checks raise ValueError
+
+
+_TASK_SESSION_PARAMETERS = {
+    name: codec
+    for name, codec in SESSION_PARAMETERS.items()
+    # LOG_LEVEL and TRACE_LEVEL have their own fields. Tasks do not support SEARCH_PATH.
+    if name not in ("LOG_LEVEL", "TRACE_LEVEL", "SEARCH_PATH")
+}
+
+
+def _alter_execute_as(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
+    if desired is None:
+        return (target.alter(sql.keywords("UNSET EXECUTE AS USER")),)
+    return (target.alter(sql.sql("SET EXECUTE AS USER {user}", user=sql.identifier(desired))),)
+
+
+def _check_interval(text: str) -> None:
+    if not isinstance(schedules.parse_schedule(text), schedules.Interval):
+        raise schedules.InvalidSchedule(f"{text!r} is no interval: write '<n> MINUTES' (or HOURS, SECONDS)")
+
+
+_RESET_OVERLAP_POLICY = Reset(
+    "NO_OVERLAP", from_spec=lambda spec: "ALLOW_CHILD_OVERLAP" if spec.allow_overlapping_execution else "NO_OVERLAP"
+)
+"""Reset for overlapPolicy. It follows allowOverlappingExecution, because both set the same Snowflake property."""
+
+
+class TaskSpec(InSchemaSpec):
+    """A statement that Snowflake runs by a schedule, after other tasks, or when a stream has data."""
+
+    warehouse_name: Name | None = prop("WAREHOUSE", show="warehouse", codec=Identifier(absent="null"))
+    """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
+    warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
+    """The Warehouse, in place of its name."""
+    user_task_managed_initial_warehouse_size: ServerlessSize | None = parameter(
+        "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=SIZE
+    )
+    """Compute of the first runs of a serverless task; afterwards Snowflake chooses."""
+    schedule: str | None = prop(
+        "SCHEDULE", show="schedule", codec=ScheduleCodec(), check=schedules.parse_schedule, min_length=1, max_length=256
+    )
+    """When it runs: an interval such as 10 MINUTES, or USING CRON 0 9 * * MON Europe/Berlin."""
+    config: str | None = prop(
+        "CONFIG",
+        show="config",
+        codec=_ConfigCodec(),
+        check=_check_config,
+        secret=True,
+        min_length=1,
+        max_length=100_000,
+    )
+    """A JSON object that the tasks of the graph can read. Of a root only."""
+    allow_overlapping_execution: bool | None = prop("ALLOW_OVERLAPPING_EXECUTION", show="allow_overlapping_execution")
+    """The older form of overlapPolicy: true is ALLOW_CHILD_OVERLAP. Of a root only."""
+    overlap_policy: Literal["NO_OVERLAP", "ALLOW_CHILD_OVERLAP", "ALLOW_ALL_OVERLAP"] | None = prop(
+        "OVERLAP_POLICY", show="overlap_policy", codec=Choice(quoted=False), reset=_RESET_OVERLAP_POLICY
+    )
+    """Whether runs of the graph may overlap. Of a root only."""
+    session_parameters: dict[str, str] | None = parameters(_TASK_SESSION_PARAMETERS, level="TASK", separator=", ")
+    """Parameters of the session that it runs in, by name in upper case."""
+    user_task_timeout_ms: int | None = parameter("USER_TASK_TIMEOUT_MS", ge=0, le=604_800_000)
+    """Milliseconds after which a run is stopped; 0 means never."""
+    suspend_task_after_num_failures: int | None = parameter("SUSPEND_TASK_AFTER_NUM_FAILURES", ge=0)
+    """Failed runs in a row after which Snowflake suspends it; 0 turns that off. Takes effect on a root."""
+    error_integration_name: Name | None = prop(
+        "ERROR_INTEGRATION", show="error_integration", codec=Identifier(absent="null")
+    )
+    """Notification integration that is told of failures."""
+    error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
+    """The notification integration, in place of its name."""
+    success_integration_name: Name | None = prop(
+        "SUCCESS_INTEGRATION", show="success_integration", codec=Identifier(absent="null")
+    )
+    """Notification integration that is told of successes."""
+    success_integration_ref: Reference | None = ref(
+        "QueueNotificationIntegration", resolves_to="success_integration_name"
+    )
+    """The notification integration, in place of its name."""
+    log_level: LogLevel | None = parameter("LOG_LEVEL")
+    """Severity from which log messages are kept."""
+    log_event_level: LogLevel | None = parameter("LOG_EVENT_LEVEL")
+    """Severity from which events are logged."""
+    trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = parameter("TRACE_LEVEL")
+    """When spans are traced."""
+    comment: str | None = comment()
+    """A note for people."""
+    finalize_name: Name | None = finalize_field()
+    """The root task after whose graph it runs, whatever came of that."""
+    finalize_ref: Reference | None = ref("Task", resolves_to="finalize_name", same_schema=True)
+    """The root Task, in place of its name. It lies in the same schema."""
+    task_auto_retry_attempts: int | None = parameter("TASK_AUTO_RETRY_ATTEMPTS", ge=0, le=30)
+    """How often a graph that failed is tried again by itself. Of a root only."""
+    user_task_minimum_trigger_interval_in_seconds: int | None = parameter(
+        "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", ge=10, le=604_800
+    )
+    """Seconds between runs of a task that a stream triggers."""
+    target_completion_interval: str | None = prop(
+        "TARGET_COMPLETION_INTERVAL",
+        show="target_completion_interval",
+        codec=ScheduleCodec(),
+        check=_check_interval,
+        min_length=1,
+        max_length=64,
+    )
+    """Within which a serverless task should be done, such as 10 MINUTES."""
+    serverless_task_min_statement_size: ServerlessSize | None = parameter(
+        "SERVERLESS_TASK_MIN_STATEMENT_SIZE", codec=SIZE
+    )
+    """Least compute of a serverless task."""
+    serverless_task_max_statement_size: ServerlessSize | None = parameter(
+        "SERVERLESS_TASK_MAX_STATEMENT_SIZE", codec=SIZE
+    )
+    """Most compute of a serverless task."""
+    after: list[Predecessor] | None = predecessors_field()
+    """The tasks that it runs after, once all of them have succeeded."""
+    execute_as_user: Name | None = custom(
+        alter=_alter_execute_as,
+        observe=column("execute_as_user"),
+        source="show.execute_as_user",
+        codec=Identifier(absent="null"),
+        clause=lambda user: sql.sql("EXECUTE AS USER {user}", user=sql.identifier(user)),
+    )
+    """User on whose behalf it runs, who must have granted that to the task's owner. By default a user of the system."""
+    execute_as_user_ref: Reference | None = ref("User", resolves_to="execute_as_user")
+    """The User, in place of its name."""
+    when: str | None = composite_fields.sql_fragment(
+        "WHEN",
+        check=lexer.check_expression,
+        observe=column("condition"),
+        source="show.condition",
+        alter="MODIFY WHEN",
+        remove="REMOVE WHEN",
+        max_length=100_000,
+    )
+    """Condition of a run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM')."""
+    sql_statement: str = composite_fields.sql_fragment(
+        "AS",
+        check=lexer.check_statement,
+        observe=column("definition"),
+        source="show.definition",
+        alter="MODIFY AS",
+        details=(GRAPH_DETAIL,),
+        required=True,
+        secret=True,
+    )
+    """The statement that it runs, or one block BEGIN ... END."""
+    suspend: bool | None = suspend_field()
+    """Whether it is suspended. A new task is, and runs only once this is false. While a task of its graph is changed, a
+    root that runs is suspended for a moment."""
+
+
+_ROOT_ONLY_FIELDS = ("config", "allowOverlappingExecution", "overlapPolicy", "taskAutoRetryAttempts")
+_IS_ROOT = "!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef)"
+
+
+_SIZE_FIELDS = (
+    "serverless_task_min_statement_size",
+    "user_task_managed_initial_warehouse_size",
+    "serverless_task_max_statement_size",
+)
+"""Size fields whose values must be in ascending order."""
+
+
+def _validate(spec: TaskSpec) -> Iterator[str]:
+    if (spec.session_parameters or {}).get("AUTOCOMMIT", "true").lower() != "true":
+        yield "spec.sessionParameters: AUTOCOMMIT of a task can only be true"
+    sizes = [(to_camel(each), size) for each in _SIZE_FIELDS if (size := getattr(spec, each))]
+    for (low_field, low_size), (high_field, high_size) in pairwise(sizes):
+        if rank(low_size) > rank(high_size):
+            yield f"spec.{low_field}: {low_size} is larger than {high_field} {high_size}: make it smaller, or that one larger"
+
+
+def _warnings(spec: TaskSpec) -> tuple[str, ...]:
+    is_child = bool(spec.after or spec.finalize_name or spec.finalize_ref)
+    warnings = []
+    if is_child and spec.suspend_task_after_num_failures is not None:
+        warnings.append("suspendTaskAfterNumFailures takes effect on the root of a graph only")
+    if spec.suspend is False and not (is_child or spec.schedule or spec.when):
+        warnings.append("the task has neither schedule, when nor after: it runs only by EXECUTE TASK")
+    warehouse = spec.warehouse_name
+    if warehouse and warehouse != warehouse.upper():
+        warnings.append(f"warehouseName {warehouse!r}: tasks can't use a warehouse whose name has lower-case letters")
+    return tuple(warnings)
+
+
+TASK = Kind(
+    spec=TaskSpec,
+    domain=Domain.SCHEMA,
+    object_type="TASK",
+    level=Scope.SCHEMA,
+    holds_data=False,
+    parameters=True,
+    privileges={
+        "EXECUTE TASK": "suspend",
+        "EXECUTE MANAGED TASK": "suspend",
+        "MODIFY LOG LEVEL": "logLevel, logEventLevel",
+        "MODIFY TRACE LEVEL": "traceLevel",
+    },
+    details={GRAPH_DETAIL: graph_query},
+    surroundings=GRAPH_DETAIL,
+    volatile=frozenset({"last_committed_on", "last_suspended_on", "last_suspended_reason", "state", "budget"}),
+    rules=(
+        *IN_SCHEMA_RULES,
+        at_most_one("warehouseName", "warehouseRef", "userTaskManagedInitialWarehouseSize"),
+        at_most_one("finalizeName", "finalizeRef"),
+        at_most_one("errorIntegrationName", "errorIntegrationRef"),
+        at_most_one("successIntegrationName", "successIntegrationRef"),
+        at_most_one("executeAsUser", "executeAsUserRef"),
+        at_most_one("allowOverlappingExecution", "overlapPolicy"),
+        known_parameters_rule("sessionParameters", _TASK_SESSION_PARAMETERS),
+        only_when(("schedule",), _IS_ROOT, "only a root has a schedule: leave it out, or after and finalize"),
+        only_when(
+            ("after",), "!has(self.finalizeName) && !has(self.finalizeRef)", "a finalizer runs after no other task"
+        ),
+        only_when(_ROOT_ONLY_FIELDS, _IS_ROOT, f"{', '.join(_ROOT_ONLY_FIELDS)}: of the root of a graph only"),
+        only_when(
+            ("serverlessTaskMinStatementSize", "serverlessTaskMaxStatementSize", "targetCompletionInterval"),
+            "!has(self.warehouseName) && !has(self.warehouseRef)",
+            "sizes and completion interval are of tasks without a warehouse",
+        ),
+        Rule(
+            "!has(self.after) || self.after.all(each, !has(each.name) || self.after.exists_one(other, "
+            "has(other.name) && other.name == each.name))",
+            "a task runs after another one once: after names one twice",
+            "after",
+        ),
+        Rule(
+            "!has(self.after) || self.after.all(each, !has(each.name) || each.name != self.name)",
+            "a task can't run after itself",
+            "after",
+        ),
+        Rule(
+            "!has(self.finalizeName) || self.finalizeName != self.name", "a task can't finalize itself", "finalizeName"
+        ),
+    ),
+    newborn={"state": "suspended"},
+    around_alter=around_alter,
+    around_drop=around_drop,
+    resume=resume,
+    runs_with=owner_privileges,
+    tied=transfer_blocker,
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=_warnings,
+)

@@ -1,0 +1,57 @@
+"""Drop blockers shared by account roles and database roles."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
+
+
+def ownership_drop_blockers(role_type: str) -> tuple[DropBlocker, ...]:
+    """Return drop blockers for existing and future objects that a role owns.
+
+    DROP ROLE silently transfers ownership to the role that runs it.
+
+    Args:
+        role_type: `ROLE` or `DATABASE ROLE`.
+    """
+    return (
+        DropBlocker(
+            partial(_show_grants, "SHOW GRANTS TO", role_type),
+            is_blocking=_is_ownership,
+            name=_format_owned_object,
+            remedy="the DROP would hand this to Freehold's role, so GRANT OWNERSHIP on it to another role, or drop it",
+            complete=True,
+            forceable=False,
+        ),
+        DropBlocker(
+            partial(_show_grants, "SHOW FUTURE GRANTS TO", role_type),
+            is_blocking=_is_ownership,
+            name=_format_future_ownership,
+            remedy="whatever is made there would be the role's, and Freehold's after the DROP, so revoke this first",
+            complete=True,
+            forceable=False,
+        ),
+    )
+
+
+def _show_grants(command: str, role_type: str, target: Target) -> Sql:
+    return sql.sql("{words} {type} {name}", words=sql.keywords(command), type=sql.keywords(role_type), name=target.name)
+
+
+def _is_ownership(row: Row) -> bool:
+    return row["privilege"] == "OWNERSHIP"
+
+
+def _format_owned_object(row: Row) -> str:
+    """Format an object from SHOW GRANTS, which prints qualified names."""
+    return f"{str(row['granted_on']).lower().replace('_', ' ')} {row['name']}"
+
+
+def _format_future_ownership(row: Row) -> str:
+    """Format a future ownership grant, which SHOW names by container, as in `DB.<TABLE>`."""
+    return f"future OWNERSHIP of {row['name']}"

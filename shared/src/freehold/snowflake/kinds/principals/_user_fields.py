@@ -1,0 +1,215 @@
+"""Codecs and models specific to users: login name, session defaults, public keys and workload identity."""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import hashlib
+import re
+from collections.abc import Iterator, Mapping
+from typing import Annotated, Any, Literal
+
+import orjson
+from pydantic import ConfigDict, Field, StringConstraints
+
+from freehold.api.model import Model
+from freehold.api.resource import Rule, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, printed_forms, qualified, split, unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Target
+
+
+class LoginNameCodec(Codec):
+    """Codec for a login name, which Snowflake stores in uppercase."""
+
+    def canonical(self, value: Any) -> str:
+        return str(value).upper()
+
+
+class SecondaryRolesCodec(Codec):
+    """Codec for default secondary roles, ALL or NONE. An empty column means ALL, which is the default."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.keywords("('ALL')" if value == "ALL" else "()")
+
+    def read(self, raw: object) -> str:
+        return "NONE" if raw and "ALL" not in str(raw).upper() else "ALL"
+
+
+class DefaultNamespaceCodec(Codec):
+    """Codec for DATABASE or DATABASE.SCHEMA in SQL syntax. Snowflake prints a lone database name in uppercase."""
+
+    def canonical(self, value: Any) -> str:
+        return qualified(split(str(value)))
+
+    def render(self, value: Any) -> Sql:
+        return sql.identifier(*split(str(value)))
+
+    def read(self, raw: object) -> Any:
+        return str(raw) if raw else None
+
+    def matches(self, desired: str, observed: Any) -> bool:
+        parts = split(desired)
+        if observed is None or len(parts) > 1:
+            return observed in printed_forms(*parts)
+        return unquote(observed).upper() == parts[0].upper()
+
+
+def check_namespace(text: str) -> None:
+    if len(split(text)) > 2:  # at most DATABASE.SCHEMA
+        raise InvalidName(f"a default namespace is DATABASE or DATABASE.SCHEMA: {text!r}")
+
+
+_PEM_ARMOR = re.compile(r"-----(BEGIN|END) [A-Z ]+-----|\s+")
+_DER_SEQUENCE_TAG = 0x30
+_DER_LONG_FORM_BIT = 0x80
+
+_PUBLIC_KEY_REMEDY = "store the public key in PEM form, as `openssl pkey -in key.pem -pubout` prints it"
+
+
+def public_key_body(text: str) -> str:
+    """Strip the PEM header, footer and whitespace, which Snowflake does not accept."""
+    return _PEM_ARMOR.sub("", text)
+
+
+def check_public_key(text: str) -> None:
+    """Validate a public key, so that a private key is never sent by mistake.
+
+    Raises:
+        ValueError: The value is not a public key. The message never includes the value.
+    """
+    try:
+        der = base64.b64decode(public_key_body(text), validate=True)
+    except binascii.Error:
+        raise ValueError(f"this is no key: {_PUBLIC_KEY_REMEDY}") from None
+    # SubjectPublicKeyInfo is a sequence that starts with a sequence, while a private key is a sequence that starts with
+    # an integer (RFC 5280, section 4.1; RFC 5208, section 5; RFC 8017, appendix A.1.2).
+    start = 2 + (der[1] & ~_DER_LONG_FORM_BIT if len(der) > 1 and der[1] & _DER_LONG_FORM_BIT else 0)
+    if (
+        "PRIVATE KEY" in text
+        or der[:1] != bytes([_DER_SEQUENCE_TAG])
+        or der[start : start + 1] != bytes([_DER_SEQUENCE_TAG])
+    ):
+        raise ValueError(f"this is no public key: {_PUBLIC_KEY_REMEDY}")
+
+
+def public_key_fingerprint(key: str) -> str:
+    """Return the fingerprint that Snowflake prints for a base64 key body and uses to identify the key pair."""
+    digest = hashlib.sha256(base64.b64decode(key)).digest()
+    return f"SHA256:{base64.b64encode(digest).decode()}"
+
+
+class PublicKeyCodec(Codec):
+    """Codec for a public key in PEM form or as a bare base64 body."""
+
+    def canonical(self, value: Any) -> str:
+        return public_key_body(str(value))
+
+    def render(self, value: Any) -> Sql:
+        return sql.literal(self.canonical(value))
+
+
+WORKLOAD_IDENTITY_DETAIL = "workloads"
+"""Key of the workload identity query among the detail queries."""
+
+_NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+
+
+def _required_for(types: tuple[str, ...], field: str) -> Rule:
+    return Rule(f"!(self.type in {[*types]}) || has(self.{field})", f"type {' and '.join(types)} needs {field}", field)
+
+
+def _allowed_only_for(field: str, types: tuple[str, ...]) -> Rule:
+    return Rule(f"self.type in {[*types]} || !has(self.{field})", f"{field} goes with type {' or '.join(types)}", field)
+
+
+class WorkloadIdentity(Model):
+    """The identity of a workload that logs in without a secret."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            _required_for(("AWS",), "arn"),
+            _required_for(("AZURE", "OIDC"), "issuer"),
+            _required_for(("AZURE", "OIDC", "GCP"), "subject"),
+            _allowed_only_for("arn", ("AWS",)),
+            _allowed_only_for("issuer", ("AWS", "AZURE", "OIDC")),
+            _allowed_only_for("subject", ("AZURE", "OIDC", "GCP")),
+            _allowed_only_for("oidcAudienceList", ("OIDC",)),
+        )
+    )
+
+    type: Literal["AWS", "AZURE", "GCP", "OIDC"]
+    """Who attests the workload."""
+    arn: _NonEmptyString | None = None
+    """AWS: ARN of the user or role."""
+    issuer: Annotated[str, StringConstraints(pattern="^https://", max_length=1024)] | None = None
+    """AZURE and OIDC: URL of the issuer; AWS: the same where it isn't AWS itself."""
+    subject: _NonEmptyString | None = None
+    """AZURE, GCP and OIDC: the workload's id, for example system:serviceaccount:NAMESPACE:NAME."""
+    oidc_audience_list: list[_NonEmptyString] | None = Field(default=None, max_length=100)
+    """OIDC: audiences that its tokens may have; by default snowflakecomputing.com."""
+
+    def __str__(self) -> str:
+        return WorkloadIdentityCodec().render(self).text
+
+
+class WorkloadIdentityCodec(Codec):
+    """Codec for a workload identity. Only fields set in the spec are compared, and an ARN is compared by its parts."""
+
+    def render(self, value: WorkloadIdentity) -> Sql:
+        return sql.sql("({all})", all=sql.join(_identity_options(value)))
+
+    def read(self, raw: object) -> Any:
+        return raw
+
+    def matches(self, desired: WorkloadIdentity, observed: Any) -> bool:
+        if not isinstance(observed, Mapping):
+            return False
+        return all(
+            _comparable(observed.get(key)) == _comparable(value) for key, value in _expected_info(desired).items()
+        )
+
+
+def workload_identity_query(target: Target) -> Sql:
+    """Build the query that lists a user's workload identities."""
+    return sql.sql("SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS FOR USER {name}", name=target.name)
+
+
+def observe_workload_identity(observation: Observation) -> object:
+    """Observe the identity named DEFAULT, which WORKLOAD_IDENTITY sets. Return None if there is none."""
+    rows = (observation.details or {}).get(WORKLOAD_IDENTITY_DETAIL)
+    if rows is None:
+        return UNKNOWN
+    row = next((each for each in rows if each["name"] == "DEFAULT"), None)
+    if row is None:
+        return None
+    # Override the `type` key of additional_info, which holds the AWS identity type.
+    return {**orjson.loads(str(row["additional_info"] or "{}")), "type": row["type"]}
+
+
+def _identity_options(value: WorkloadIdentity) -> Iterator[Sql]:
+    yield sql.sql("TYPE = {type}", type=sql.keywords(value.type))
+    for keyword, text in (("ARN", value.arn), ("ISSUER", value.issuer), ("SUBJECT", value.subject)):
+        if text is not None:
+            yield sql.sql("{keyword} = {text}", keyword=sql.keywords(keyword), text=sql.literal(text))
+    if value.oidc_audience_list is not None:
+        listed = sql.join(map(sql.literal, value.oidc_audience_list), ", ")
+        yield sql.sql("OIDC_AUDIENCE_LIST = ({all})", all=listed)
+
+
+def _expected_info(value: WorkloadIdentity) -> dict[str, object]:
+    """Return the values that Snowflake would report for the fields set in the spec."""
+    if value.arn is not None:
+        _, partition, _, _, account, resource = (*value.arn.split(":", 5), *[""] * 5)[:6]
+        arn = {"awsPartition": partition, "awsAccount": account, "iamRole": resource.partition("/")[2]}
+    else:
+        arn = {}
+    info = {"issuer": value.issuer, "subject": value.subject, "audienceList": value.oidc_audience_list, **arn}
+    return {"type": value.type, **{key: each for key, each in info.items() if each is not None}}
+
+
+def _comparable(value: object) -> object:
+    return sorted(map(str, value)) if isinstance(value, list) else value

@@ -1,0 +1,52 @@
+"""The AccountRole kind."""
+
+from __future__ import annotations
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain, Rule
+from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
+from freehold.snowflake.model.fields import comment, object_name, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
+"""Roles that every account has. Source: "System-defined roles" in the Snowflake documentation."""
+
+
+class AccountRoleSpec(SnowflakeSpec):
+    """A role of the account, which holds privileges. Nobody has it until it is granted, not even its owner."""
+
+    name: Name = object_name()
+    """The role's name as it is stored: case kept, never folded."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    """Reject adoption of the session's current role, which this session cannot drop and no other session should."""
+    return "it is the role that Freehold works with" if observation.row.get("is_current") == "Y" else None
+
+
+ACCOUNT_ROLE = Kind(
+    spec=AccountRoleSpec,
+    domain=Domain.ACCOUNT,
+    object_type="ROLE",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("ar",),
+    create_or_alter=True,
+    rules=(
+        Rule(
+            f"!(self.name in {list(SYSTEM_ROLES)})",
+            f"{', '.join(SYSTEM_ROLES)} are Snowflake's own roles and are neither made nor dropped",
+            "name",
+        ),
+    ),
+    volatile=frozenset({"is_inherited", "assigned_to_users", "granted_to_roles", "granted_roles"}),
+    content=ownership_drop_blockers("ROLE"),
+    adoptable=_adoption_blocker,
+)

@@ -1,0 +1,42 @@
+"""The DatabaseRole kind."""
+
+from __future__ import annotations
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, exactly_one
+from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
+from freehold.snowflake.model.fields import comment, immutable, object_name, ref, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+
+class DatabaseRoleSpec(SnowflakeSpec):
+    """A role inside a database, which holds privileges on that and on what it contains. It acts through the account
+    roles that it is granted to."""
+
+    database_name: Name | None = immutable()
+    """The database's stored name. A single part: dots and quotes belong to the name."""
+    database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
+    """The Database that holds the role, in place of its name."""
+    name: Name = object_name()
+    """The role's name as it is stored: case kept, never folded."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+DATABASE_ROLE = Kind(
+    spec=DatabaseRoleSpec,
+    domain=Domain.ACCOUNT,
+    object_type="DATABASE ROLE",
+    level=Scope.DATABASE,
+    holds_data=False,
+    short_names=("dbr",),
+    database_column="",
+    create_or_alter=True,
+    rules=(exactly_one("databaseRef", "databaseName"),),
+    volatile=frozenset({"is_inherited", "granted_to_roles", "granted_to_database_roles", "granted_database_roles"}),
+    content=ownership_drop_blockers("DATABASE ROLE"),
+)

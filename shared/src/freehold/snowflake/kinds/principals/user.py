@@ -1,0 +1,304 @@
+"""The User kind."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.principals import _user_fields
+from freehold.snowflake.kinds.principals._user_fields import (
+    DefaultNamespaceCodec,
+    LoginNameCodec,
+    PublicKeyCodec,
+    SecondaryRolesCodec,
+    WorkloadIdentity,
+    WorkloadIdentityCodec,
+    check_namespace,
+)
+from freehold.snowflake.model.codecs import Boolean, Choice, Comment, Identifier
+from freehold.snowflake.model.composite_fields import (
+    BOOLEAN,
+    CHOICE,
+    SESSION_PARAMETERS,
+    known_parameters_rule,
+    parameters,
+)
+from freehold.snowflake.model.fields import comment, object_name, prop, ref, tags
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_property, object_level_parameter
+from freehold.snowflake.model.property import IgnoredError, Reset, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.secrets import SecretKeyReference, from_secret, secret
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+
+TYPE = "USER"
+SERVICE = "SERVICE"
+LEGACY_SERVICE = "LEGACY_SERVICE"
+
+USER_PARAMETERS = {
+    **SESSION_PARAMETERS,
+    "LOG_EVENT_LEVEL": CHOICE,
+    "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR": BOOLEAN,
+    "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR": BOOLEAN,
+    "PREVENT_UNLOAD_TO_INTERNAL_STAGES": BOOLEAN,
+}
+"""Parameters that can be set on a user. NETWORK_POLICY has its own field."""
+
+PASSWORD_REUSE_ERROR = IgnoredError(3002, "PRIOR_USE")
+"""Snowflake error for setting a password that the user already has."""
+INVALID_FOR_TYPE_ERROR = IgnoredError(511503)
+"""Snowflake error for a property that the user type does not have, which therefore needs no reset."""
+
+_DESCRIBE = "describe"
+_SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
+"""Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
+
+
+def _observe_login_name(observation: Observation) -> object:
+    return observation.row.get("login_name") or observation.row.get("name", UNKNOWN)
+
+
+def _observe_type(observation: Observation) -> object:
+    return observation.row.get("type", UNKNOWN) or "PERSON"
+
+
+def _observe_password(observation: Observation) -> object:
+    """Return None if the user has no password, and otherwise UNKNOWN, because the value cannot be read."""
+    return None if Boolean().read(observation.row.get("has_password")) is False else UNKNOWN
+
+
+def _describe_query(target: Target) -> Sql:
+    return sql.sql("DESCRIBE USER {name}", name=target.name)
+
+
+class UserSpec(SnowflakeSpec):
+    """A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment)."""
+
+    name: Name = object_name()
+    """The user's name as it is stored: case kept, never folded, one part whatever dots it has."""
+    password: SecretKeyReference | None = secret(
+        "PASSWORD", observe=_observe_password, ignored_error=PASSWORD_REUSE_ERROR
+    )
+    """Where the password is. It is set again when the Secret's value changes, or when the user has none."""
+    login_name: str | None = prop(
+        "LOGIN_NAME",
+        show="login_name",
+        observe=_observe_login_name,
+        codec=LoginNameCodec(),
+        min_length=1,
+        max_length=255,
+    )
+    """What the user logs in with, by default its name. Case doesn't matter; no two users have the same."""
+    display_name: str | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
+    """Name that is shown to people. Removed, it is empty."""
+    first_name: str | None = prop("FIRST_NAME", show="first_name", codec=Comment(), max_length=255)
+    """First name of a person."""
+    middle_name: str | None = prop(
+        "MIDDLE_NAME",
+        observe=describe_property(_DESCRIBE, "MIDDLE_NAME"),
+        codec=Comment(),
+        details=(_DESCRIBE,),
+        max_length=255,
+    )
+    """Middle name of a person."""
+    last_name: str | None = prop("LAST_NAME", show="last_name", codec=Comment(), max_length=255)
+    """Last name of a person."""
+    email: str | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
+    """Address for notifications, once the user has verified it."""
+    must_change_password: bool | None = prop(
+        "MUST_CHANGE_PASSWORD", separate_statement=True, reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR)
+    )
+    """Whether the password has to be changed at the next log-in. Sent when the manifest changes: Snowflake takes it
+    back by itself once that is done."""
+    disabled: bool | None = prop("DISABLED", show="disabled")
+    """Whether the user can't log in. Setting it ends sessions and running queries."""
+    days_to_expiry: int | None = prop("DAYS_TO_EXPIRY", ge=0, le=365_000)
+    """Days until the user expires, counted from when the manifest says so first or anew. 0 means never."""
+    mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000)
+    """Minutes until a lock ends, counted likewise."""
+    default_warehouse: Name | None = prop("DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier())
+    """Warehouse of a new session. Snowflake doesn't check it, and it grants nothing."""
+    default_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="default_warehouse", weak=True)
+    """Warehouse to use, in place of its name. It isn't waited for."""
+    default_namespace: str | None = prop(
+        "DEFAULT_NAMESPACE",
+        show="default_namespace",
+        codec=DefaultNamespaceCodec(),
+        check=check_namespace,
+        min_length=1,
+        max_length=1024,
+    )
+    """Database of a new session, or DATABASE.SCHEMA. Snowflake doesn't check it, and it grants nothing."""
+    default_role: Name | None = prop("DEFAULT_ROLE", show="default_role", codec=Identifier())
+    """Role of a new session. Snowflake doesn't check it: an AccountRoleAssignment gives the user the role."""
+    default_role_ref: Reference | None = ref("AccountRole", resolves_to="default_role", weak=True)
+    """AccountRole to use, in place of its name. It isn't waited for."""
+    default_secondary_roles: Literal["ALL", "NONE"] | None = prop(
+        "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRolesCodec()
+    )
+    """Whether all other roles of the user are active, too, in a new session."""
+    mins_to_bypass_mfa: int | None = prop("MINS_TO_BYPASS_MFA", ge=0, le=1440, alias="minsToBypassMFA")
+    """Minutes for which no second factor is asked for, counted from when the manifest says so first or anew."""
+    disable_mfa: bool | None = prop(
+        "DISABLE_MFA",
+        create=False,
+        separate_statement=True,
+        reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR),
+        alias="disableMFA",
+    )
+    """Take the second factor from a person, who enrols anew. Sent when the manifest changes; Snowflake doesn't tell
+    what it is."""
+    rsa_public_key: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key_value")
+    """Where the public key for key-pair authentication is."""
+    rsa_public_key_value: str | None = prop(
+        "RSA_PUBLIC_KEY",
+        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY"),
+        codec=PublicKeyCodec(),
+        check=_user_fields.check_public_key,
+        details=(_DESCRIBE,),
+        secret=True,
+        max_length=16_384,
+    )
+    """The public key itself, in PEM form or its body alone. It is no secret."""
+    rsa_public_key2: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key2_value")
+    """Where the second public key is, which serves beside the first one while keys are rotated."""
+    rsa_public_key2_value: str | None = prop(
+        "RSA_PUBLIC_KEY_2",
+        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY_2"),
+        codec=PublicKeyCodec(),
+        check=_user_fields.check_public_key,
+        details=(_DESCRIBE,),
+        secret=True,
+        max_length=16_384,
+    )
+    """The second public key itself."""
+    type: Literal["PERSON", "SERVICE", "LEGACY_SERVICE"] | None = prop(
+        "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True
+    )
+    """What the user is; by default a PERSON. A program is a SERVICE, which has no password."""
+    workload_identity: WorkloadIdentity | None = prop(
+        "WORKLOAD_IDENTITY",
+        observe=_user_fields.observe_workload_identity,
+        codec=WorkloadIdentityCodec(),
+        details=(_user_fields.WORKLOAD_IDENTITY_DETAIL,),
+    )
+    """Workload that logs in as this user without a secret; of a SERVICE or LEGACY_SERVICE."""
+    comment: str | None = comment()
+    """A note for people."""
+    network_policy: Name | None = prop(
+        "NETWORK_POLICY",
+        observe=object_level_parameter("NETWORK_POLICY", TYPE),
+        source="parameters.NETWORK_POLICY",
+        codec=Identifier(),
+        separate_statement=True,
+        shared=True,
+    )
+    """Network policy of the user alone, in place of the account's."""
+    network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
+    """NetworkPolicy to use, in place of its name."""
+    parameters: dict[str, str] | None = parameters(USER_PARAMETERS, level=TYPE)
+    """Parameters by name, for example STATEMENT_TIMEOUT_IN_SECONDS: "600". All others are left alone."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    # An account without the type column has only PERSON users.
+    type_, owner = str(observation.row.get("type") or "PERSON"), observation.owner
+    if type_ not in ("PERSON", SERVICE, LEGACY_SERVICE):
+        return f"it is one of Snowflake's own users, of type {type_}"
+    if owner in _SCIM_PROVISIONER_ROLES:
+        return f"an identity provider manages it, as role {owner}"
+    return None
+
+
+def _locks_out(difference: FieldDiff, fingerprint: str | None) -> bool:
+    """Return whether a change would block the current login. The effect of a password change cannot be determined."""
+    match difference.field.name:
+        case "disabled":
+            return difference.desired is True
+        case "loginName":
+            return True
+        case "workloadIdentity":
+            return fingerprint is None
+        case "rsaPublicKeyValue" | "rsaPublicKey2Value":
+            key = difference.observed
+            return isinstance(key, str) and _user_fields.public_key_fingerprint(key) == fingerprint
+    return False
+
+
+def _warnings(spec: UserSpec) -> tuple[str, ...]:
+    if spec.type != LEGACY_SERVICE:
+        return ()
+    remedy = "have this one log in by a key pair or a workload identity"
+    return (f"Snowflake turns users of type LEGACY_SERVICE into SERVICE, which have no password: {remedy}",)
+
+
+def _forbidden_for_type(type_: str, *fields: str) -> Rule:
+    condition = f"!(has(self.type) && self.type == '{type_}')"
+    return only_when(fields, condition, f"users of type {type_} have none of {', '.join(fields)}")
+
+
+_PERSON_ONLY_FIELDS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
+
+USER = Kind(
+    spec=UserSpec,
+    domain=Domain.ACCOUNT,
+    object_type=TYPE,
+    level=Scope.ACCOUNT,
+    holds_data=True,
+    short_names=("usr",),
+    parameters=True,
+    separator=" ",
+    rules=(
+        _forbidden_for_type(SERVICE, "password", "mustChangePassword", *_PERSON_ONLY_FIELDS),
+        _forbidden_for_type(LEGACY_SERVICE, *_PERSON_ONLY_FIELDS),
+        only_when(
+            ("workloadIdentity",),
+            f"has(self.type) && self.type in ['{SERVICE}', '{LEGACY_SERVICE}']",
+            f"workloadIdentity needs type {SERVICE} or {LEGACY_SERVICE}",
+        ),
+        only_when(
+            ("mustChangePassword",),
+            "!self.mustChangePassword || has(self.password)",
+            "mustChangePassword true needs a password: name the Secret that holds the first one",
+        ),
+        at_most_one("rsaPublicKey", "rsaPublicKeyValue"),
+        at_most_one("rsaPublicKey2", "rsaPublicKey2Value"),
+        at_most_one("defaultRole", "defaultRoleRef"),
+        at_most_one("defaultWarehouse", "defaultWarehouseRef"),
+        at_most_one("networkPolicy", "networkPolicyRef"),
+        Rule(
+            "!has(self.parameters) || !('NETWORK_POLICY' in self.parameters)",
+            "the network policy of a user is set by networkPolicy, not among the parameters",
+            "parameters",
+        ),
+        known_parameters_rule("parameters", USER_PARAMETERS),
+    ),
+    volatile=frozenset(
+        {
+            "days_to_expiry",
+            "mins_to_unlock",
+            "mins_to_bypass_mfa",
+            "snowflake_lock",
+            "last_success_login",
+            "locked_until_time",
+        }
+    ),
+    sensitive=frozenset({"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"}),
+    always_shown=frozenset({"login_name", "owner"}),
+    details={
+        _DESCRIBE: _describe_query,
+        _user_fields.WORKLOAD_IDENTITY_DETAIL: _user_fields.workload_identity_query,
+    },
+    # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.
+    discriminator="type",
+    adoptable=_adoption_blocker,
+    also_unique=("loginName",),
+    locks_out=_locks_out,
+    advice=_warnings,
+)

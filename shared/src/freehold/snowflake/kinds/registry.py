@@ -1,0 +1,70 @@
+"""Registry of the Snowflake kinds, which are discovered in the modules of this package."""
+
+from __future__ import annotations
+
+import importlib
+import pkgutil
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+
+from pydantic.alias_generators import to_camel
+
+from freehold.api.model import Model
+from freehold.api.resource import Domain
+from freehold.snowflake import kinds
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import SpecField, spec_fields
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+
+def _discover_kinds() -> Iterator[Kind]:
+    for module in pkgutil.walk_packages(kinds.__path__, f"{kinds.__name__}."):
+        if not module.name.startswith((__name__, f"{kinds.__name__}.custom.")):  # the custom kinds import this module
+            yield from (each for each in vars(importlib.import_module(module.name)).values() if isinstance(each, Kind))
+
+
+KINDS: Mapping[str, Kind] = MappingProxyType(
+    {kind.name: kind for kind in sorted(_discover_kinds(), key=lambda k: k.name)}
+)
+"""Snowflake kinds by name."""
+
+
+def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:
+    """Return the kinds that the controller of a domain reconciles."""
+    return tuple(kind for kind in KINDS.values() if kind.domain is domain)
+
+
+def unsupported_reason(field: SpecField) -> str | None:
+    """Return the reason this release rejects a field, or None.
+
+    A field is rejected if it is marked unsupported or refers to a kind that this release does not have.
+    """
+    if field.property.unsupported:
+        return field.property.unsupported
+    if field.property.reference and field.property.reference not in KINDS:
+        return f"this release has no kind {field.property.reference}; use {resolved_field_name(field)} with a name"
+    return None
+
+
+def resolved_field_name(field: SpecField) -> str:
+    """Return the manifest name of the field that a reference field resolves to."""
+    return to_camel(str(field.property.resolves_to))
+
+
+def unsupported_fields(spec: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
+    """Return the manifest path and reason for each unsupported field that a spec sets."""
+    return tuple(_iter_unsupported("", spec))
+
+
+def _iter_unsupported(prefix: str, model: Model) -> Iterator[tuple[str, str]]:
+    reasons = {each.attribute: unsupported_reason(each) for each in spec_fields(type(model))}
+    for attribute, value in model:
+        name = prefix + (type(model).model_fields[attribute].alias or attribute)
+        if value is not None and (reason := reasons.get(attribute)):
+            yield name, reason
+            continue
+        for index, each in enumerate(value if isinstance(value, list) else ()):
+            if isinstance(each, Model):
+                yield from _iter_unsupported(f"{name}[{index}].", each)
+        if isinstance(value, Model):
+            yield from _iter_unsupported(f"{name}.", value)

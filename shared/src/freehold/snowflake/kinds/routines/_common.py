@@ -1,0 +1,417 @@
+"""Arguments, return type and body shared by functions and procedures in all languages.
+
+Each overload is a separate object, because argument types are part of the name. All languages share one namespace.
+
+ALTER cannot change a routine's behavior. CREATE OR ALTER changes the body and return type and keeps grants. A change to
+the calling convention requires recreation (see "CREATE FUNCTION" and "CREATE PROCEDURE").
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Literal
+
+from freehold.api.common import Name
+from freehold.api.model import Model
+from freehold.api.resource import Domain
+from freehold.base import sql
+from freehold.base.identifiers import quote
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, LogLevel
+from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
+from freehold.snowflake.model.fields import checked, clause, custom, parameter, prop
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import (
+    DESCRIBE_QUERY,
+    UNKNOWN,
+    Observation,
+    column,
+    owner_only_property,
+    parse_optional_flags,
+)
+from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.datatypes import InvalidDataType
+from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_observed
+
+
+class RoutineArgument(Model):
+    """An argument."""
+
+    name: Name
+    """Its name as it is stored. SQL sources fold bare words to upper case, so that X is easiest to refer to."""
+    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
+    """Its data type. Length, precision and scale don't count: Snowflake leaves them out."""
+    default_value: str | None = checked(lexer.check_expression, default=None, min_length=1, max_length=4096)
+    """Makes it optional: the expression that stands in for it. Texts have their own single quotes."""
+
+
+@dataclass(frozen=True, slots=True)
+class ObservedArguments:
+    """Arguments as Snowflake prints them.
+
+    Attributes:
+        signature: Names and types, such as `(X VARCHAR, I NUMBER)`.
+        optional: For each argument, whether it has a default.
+    """
+
+    signature: str
+    optional: tuple[bool, ...]
+
+    def __str__(self) -> str:
+        return self.signature
+
+
+class ArgumentsCodec(Codec):
+    """Codec for an argument list. Snowflake reports whether an argument has a default, but not its value."""
+
+    def canonical(self, value: Sequence[RoutineArgument]) -> tuple[tuple[str, str, str | None], ...]:
+        return tuple((each.name, datatypes.parse_observed(each.type).signature, each.default_value) for each in value)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        if not isinstance(observed, ObservedArguments) or observed.optional != tuple(
+            each is not None for *_, each in desired
+        ):
+            return False
+        # Names can contain any punctuation, so match the whole signature instead of splitting it.
+        pattern = ", ".join(f"(?:{re.escape(name)}|{re.escape(quote(name))}) +(.+?)" for name, *_ in desired)
+        match = re.fullmatch(rf"\(\s*{pattern}\s*\)", observed.signature)
+        return match is not None and [type_ for _, type_, _ in desired] == [
+            datatypes.parse_observed(each).signature for each in match.groups()
+        ]
+
+
+def observe_arguments(observation: Observation) -> object:
+    """Observe the signature from DESCRIBE and the optional flags from SHOW. Return None if there are no arguments."""
+    signature, optional = owner_only_property("signature")(observation), parse_optional_flags(observation.row)
+    if signature is UNKNOWN or optional is None:
+        return UNKNOWN
+    return ObservedArguments(str(signature), optional) if optional else None
+
+
+def argument_definitions(arguments: Sequence[RoutineArgument]) -> Sql:
+    """Build the argument list for CREATE, without parentheses."""
+    return sql.join(map(_argument_definition, arguments), ", ")
+
+
+def _argument_definition(argument: RoutineArgument) -> Sql:
+    typed = sql.join((sql.identifier(argument.name), sql.keywords(datatypes.parse(argument.type).ddl)))
+    if argument.default_value is None:
+        return typed
+    return sql.sql("{typed} DEFAULT {value}", typed=typed, value=lexer.to_sql(argument.default_value))
+
+
+def argument_errors(arguments: Sequence[RoutineArgument]) -> Iterator[str]:
+    """Yield validation errors for duplicate names and for required arguments after optional arguments."""
+    folded = [argument.name.upper() for argument in arguments]
+    optional = False
+    for index, argument in enumerate(arguments):
+        if folded[index] in folded[:index]:
+            yield f"spec.arguments[{index}].name: {argument.name} is another argument's name, too; case doesn't count"
+        if optional and argument.default_value is None:
+            yield f"spec.arguments[{index}]: it needs a defaultValue, for it follows an argument that has one"
+        optional = optional or argument.default_value is not None
+
+
+_MAX_SIGNATURE_BYTES = 9_800
+"""Maximum combined size of the name, arguments and return type (BCR-2303)."""
+
+
+class ReturnTypeCodec(Codec):
+    """Codec for a return type: a scalar type or table columns."""
+
+    def canonical(self, value: Any) -> ReturnType:
+        return parse(str(value))
+
+    def read(self, raw: object) -> object:
+        return parse_observed(str(raw).removesuffix(" NOT NULL")) or UNKNOWN
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        return matches(desired, observed)
+
+
+NullInputBehavior = Literal["CALLED ON NULL INPUT", "RETURNS NULL ON NULL INPUT", "STRICT"]
+_NULL_INPUT_CODEC = Choice(quoted=False, spellings={"STRICT": "RETURNS NULL ON NULL INPUT"})
+telemetry_parameter = partial(parameter, create=False, or_alter=True, position=ClausePosition.AFTER_PROPERTIES)
+"""Declare a telemetry parameter of a routine. These parameters have no effect in CREATE."""
+_described_clause = partial(clause, details=(DESCRIBE_QUERY,))
+
+
+class RoutineSpec(InSchemaSpec):
+    """A function or procedure."""
+
+    arguments: list[RoutineArgument] | None = _described_clause(
+        change=Change.RECREATE,
+        render=argument_definitions,
+        codec=ArgumentsCodec(),
+        observe=observe_arguments,
+        source="describe.signature",
+        position=ClausePosition.ELEMENTS,
+        min_length=1,
+        max_length=500,
+    )
+    """The arguments, in order; none by default. Their types tell it from others of its name: with other types it is
+    another one, which takes a resource of its own."""
+    returns: str = _described_clause(
+        "RETURNS",
+        render=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
+        codec=ReturnTypeCodec(),
+        observe=owner_only_property("returns"),
+        source="describe.returns",
+        position=ClausePosition.AFTER_NAME,
+        check=parse,
+        required=True,
+        min_length=1,
+        max_length=65_536,
+    )
+    """What comes back: a data type, or TABLE (<column> <type>, ...)."""
+    returns_not_null: bool | None = _described_clause(
+        "NOT NULL",
+        render=lambda value: sql.keywords("NOT NULL") if value else None,
+        codec=Boolean(),
+        observe=lambda observation: _returns_not_null(owner_only_property("returns")(observation)),
+        source="describe.returns",
+        server_default=False,
+        position=ClausePosition.AFTER_NAME,
+    )
+    """Whether it promises never to return NULL. Snowflake trusts the promise."""
+    null_input_behavior: NullInputBehavior | None = _described_clause(
+        change=Change.RECREATE,
+        render=_NULL_INPUT_CODEC.render,
+        codec=_NULL_INPUT_CODEC,
+        observe=owner_only_property("null handling"),
+        source="describe.null handling",
+        server_default="CALLED ON NULL INPUT",
+    )
+    """Whether it is called when an argument is NULL, or NULL comes back at once. STRICT means the latter."""
+    volatility: Literal["VOLATILE", "IMMUTABLE"] | None = _described_clause(
+        change=Change.RECREATE,
+        render=sql.keywords,
+        codec=Choice(quoted=False),
+        observe=owner_only_property("volatility"),
+        source="describe.volatility",
+        server_default="VOLATILE",
+    )
+    """Whether equal arguments may give different results."""
+    log_level: LogLevel | None = telemetry_parameter("LOG_LEVEL")
+    """Severity from which log messages are kept. Takes effect only with an event table."""
+    log_event_level: LogLevel | None = telemetry_parameter("LOG_EVENT_LEVEL")
+    """Severity from which events are logged."""
+    metric_level: Literal["ALL", "NONE"] | None = telemetry_parameter("METRIC_LEVEL")
+    """Whether metrics are collected."""
+    trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = telemetry_parameter("TRACE_LEVEL")
+    """When spans are traced. Takes effect only with an event table."""
+    enable_console_output: bool | None = telemetry_parameter("ENABLE_CONSOLE_OUTPUT")
+    """Whether it may write to the console."""
+
+
+class FunctionSpec(RoutineSpec):
+    """A function."""
+
+    secure: bool | None = custom(
+        alter=lambda target, desired, observed: _alter_secure(target, desired=desired, observed=observed),
+        observe=column("is_secure"),
+        source="show.is_secure",
+        codec=Boolean(),
+        clause=lambda value: sql.keywords("SECURE") if value else None,
+        position=ClausePosition.BEFORE_TYPE,
+    )
+    """Whether only its owner can read what it does."""
+
+
+class ProcedureSpec(RoutineSpec):
+    """A procedure."""
+
+    secure: bool | None = clause(
+        "SECURE",
+        render=lambda value: sql.keywords("SECURE") if value else None,
+        codec=Boolean(),
+        observe=column("is_secure"),
+        source="show.is_secure",
+        server_default=False,
+        position=ClausePosition.BEFORE_TYPE,
+    )
+    """Whether only its owner can read what it does."""
+
+
+def _alter_secure(target: Target, *, desired: bool | None, observed: object) -> Sequence[Sql]:
+    if bool(desired) == observed:
+        return ()
+    return (target.alter(sql.keywords("SET SECURE" if desired else "UNSET SECURE")),)
+
+
+ExecuteAs = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]
+
+
+def execute_as() -> Any:
+    """Declare the executeAs field."""
+
+    def change(target: Target, desired: ExecuteAs | None, _observed: object) -> Sequence[Sql]:
+        return (target.alter(sql.sql("EXECUTE AS {rights}", rights=sql.keywords(desired or "OWNER"))),)
+
+    return custom(
+        alter=change,
+        observe=owner_only_property("execute as"),
+        source="describe.execute as",
+        codec=Choice(quoted=False),
+        clause=lambda value: sql.sql("EXECUTE AS {rights}", rights=sql.keywords(value)),
+        position=ClausePosition.AFTER_PROPERTIES,
+        details=(DESCRIBE_QUERY,),
+        reset=set_to("OWNER"),
+    )
+
+
+def comment(default: str) -> Any:
+    """Declare the comment field.
+
+    Args:
+        default: Text that Snowflake prints for a routine without a comment.
+    """
+    return prop("COMMENT", show="description", codec=Comment(absent=default), max_length=1_000_000)
+
+
+def _returns_not_null(returns: object) -> object:
+    return UNKNOWN if returns is UNKNOWN else str(returns).endswith(" NOT NULL")
+
+
+def routine_errors(spec: RoutineSpec) -> Iterator[str]:
+    """Yield the validation errors that apply in every language."""
+    routine_arguments = spec.arguments or ()
+    yield from argument_errors(routine_arguments)
+    signature = f"{spec.name}({', '.join(f'{each.name} {each.type}' for each in routine_arguments)}){spec.returns}"
+    if (size := len(signature.encode())) > _MAX_SIGNATURE_BYTES:
+        yield (
+            f"spec.arguments: name, arguments and return type have {size} bytes, and at most {_MAX_SIGNATURE_BYTES} "
+            "together"
+        )
+
+
+def returns_table(spec: RoutineSpec) -> bool:
+    """Return whether the routine returns a table. An invalid return type is reported by the field check instead."""
+    try:
+        return parse(spec.returns).type is None
+    except InvalidDataType:
+        return False
+
+
+def unsupported_type_errors(
+    spec: RoutineSpec, language: str, unsupported: frozenset[str], remedy: str
+) -> Iterator[str]:
+    """Yield a validation error for each argument or return type that a language does not support.
+
+    Args:
+        language: Language name for the message.
+        unsupported: Base types, as in `datatypes.DataType.base`.
+        remedy: Text that suggests an alternative.
+    """
+    types_by_path = {f"spec.arguments[{index}].type": each.type for index, each in enumerate(spec.arguments or ())}
+    for path, text in {**types_by_path, "spec.returns": spec.returns}.items():
+        base = datatypes.parse_observed(text).base
+        if base in unsupported:
+            yield f"{path}: {language} has no {base}: {remedy}"
+
+
+def _argument_defaults(spec: RoutineSpec) -> list[str] | None:
+    """Return the default values of the arguments, or None. They are write-only: Snowflake does not report them."""
+    return [each.default_value for each in spec.arguments or () if each.default_value] or None
+
+
+_SQL_WRITE_ONLY_FIELDS: Mapping[str, tuple[Callable[[RoutineSpec], object], str]] = {
+    "volatility": (lambda spec: spec.volatility, "VOLATILE"),
+    "nullInputBehavior": (
+        lambda spec: spec.null_input_behavior and _NULL_INPUT_CODEC.canonical(spec.null_input_behavior),
+        "CALLED ON NULL INPUT",
+    ),
+}
+
+
+def _adoption_blocker(language: str, observation: Observation) -> str | None:
+    row = observation.row
+    for flag, description in {"is_external_function": "an external", "is_data_metric": "a data metric"}.items():
+        if row.get(flag) == "Y":
+            return f"it is {description} function"
+    actual = row.get("language") or owner_only_property("language")(observation)
+    return None if actual in (UNKNOWN, language) else f"its language is {actual}, not {language}"
+
+
+def routine_kind(
+    spec: type[RoutineSpec],
+    object_type: Literal["FUNCTION", "PROCEDURE"],
+    language: str,
+    *,
+    language_clause: str,
+    short_name: str,
+    faults: Callable[[Any], tuple[str, ...]],
+    **kind_options: Any,
+) -> Kind:
+    """Declare the kind for the functions or procedures of one language.
+
+    Args:
+        language: Language as Snowflake prints it.
+        language_clause: LANGUAGE clause for CREATE. May be empty.
+        kind_options: Additional arguments for `Kind`.
+    """
+    return Kind(
+        spec=spec,
+        domain=Domain.SCHEMA,
+        object_type=object_type,
+        level=Scope.SCHEMA,
+        holds_data=False,
+        short_names=(short_name,),
+        # SHOW FUNCTIONS also lists hundreds of built-in functions.
+        shown_as="USER FUNCTIONS" if object_type == "FUNCTION" else "",
+        shown_in_pages=False,
+        database_column="catalog_name",
+        arguments=lambda found: [each.type for each in found.arguments or ()],
+        parameters=True,
+        create_or_alter=True,
+        create_words=language_clause,
+        privileges=CONTAINER_PRIVILEGES,
+        rules=(*IN_SCHEMA_RULES, *kind_options.pop("rules", ())),
+        details={DESCRIBE_QUERY: Target.describe},
+        adoptable=partial(_adoption_blocker, language),
+        adoption_details=frozenset({DESCRIBE_QUERY}),
+        unseen={
+            "arguments.defaultValue": (_argument_defaults, None),
+            **(_SQL_WRITE_ONLY_FIELDS if language == "SQL" else {}),
+        },
+        faults=faults,
+        **kind_options,
+    )
+
+
+_MAX_BODY_LENGTH = 1_000_000
+"""Maximum length in characters. Snowflake limits a statement to 1 MB."""
+
+
+class BodyCodec(Codec):
+    """Codec for a routine body. It is compared exactly, except for line endings and whitespace at the end."""
+
+    def canonical(self, value: Any) -> str:
+        return str(value).replace("\r\n", "\n").rstrip()
+
+
+def body_field(*, required: bool = True) -> Any:
+    """Declare the body field."""
+    return clause(
+        "AS",
+        render=lambda value: sql.sql("AS {source}", source=sql.source_literal(value)),
+        codec=BodyCodec(),
+        observe=owner_only_property("body"),
+        source="describe.body",
+        details=(DESCRIBE_QUERY,),
+        position=ClausePosition.END,
+        check=lexer.check_source,
+        secret=True,
+        required=required,
+        min_length=1,
+        max_length=_MAX_BODY_LENGTH,
+    )

@@ -1,0 +1,69 @@
+"""The FunctionJavascript kind."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from freehold.snowflake.kinds.routines import _common
+
+_TOKENS = re.compile(
+    r"""
+      //[^\n]* | /\*.*?\*/ | '(?:\\.|[^'\\])*' | "(?:\\.|[^"\\])*"
+    | `(?P<template>(?:\\.|[^`\\])*)`
+    | \.\s*[\w$]+
+    | (?P<name>[^\W\d][\w$]*|\$[\w$]*)
+    """,
+    re.VERBOSE | re.DOTALL,
+)
+_TEMPLATE_EXPRESSION = re.compile(r"\$\{([^}]*)\}")
+
+
+class FunctionJavascriptSpec(_common.FunctionSpec):
+    """A function whose source is JavaScript."""
+
+    comment: str | None = _common.comment("user-defined function")
+    """A note for people."""
+    body: str = _common.body_field()
+    """The source, which sees each argument by its exact name: X of an argument X."""
+
+
+_UNSUPPORTED_TYPES = frozenset({"NUMBER", "TIME", "DECFLOAT"})
+
+
+def _validate(spec: FunctionJavascriptSpec) -> Iterator[str]:
+    yield from _common.routine_errors(spec)
+    yield from _common.unsupported_type_errors(
+        spec, "JavaScript", _UNSUPPORTED_TYPES, "use FLOAT for numbers, VARCHAR for times"
+    )
+
+
+def _identifiers(source: str) -> Iterator[str]:
+    """Yield the identifiers in JavaScript source, excluding property names, string literals and comments."""
+    for match in _TOKENS.finditer(source):
+        if match["name"]:
+            yield match["name"]
+        for embedded in _TEMPLATE_EXPRESSION.findall(match["template"] or ""):
+            yield from _identifiers(embedded)
+
+
+def _warnings(spec: FunctionJavascriptSpec) -> Iterator[str]:
+    names = set(_identifiers(spec.body))
+    for index, argument in enumerate(spec.arguments or ()):
+        case_variants = sorted(name for name in names if name.upper() == argument.name.upper())
+        if case_variants and argument.name not in names:
+            yield (
+                f"spec.arguments[{index}].name: the body has {case_variants[0]}, and JavaScript knows the argument as {argument.name} "
+                "alone: write it so in the body"
+            )
+
+
+FUNCTION_JAVASCRIPT = _common.routine_kind(
+    FunctionJavascriptSpec,
+    "FUNCTION",
+    "JAVASCRIPT",
+    language_clause="LANGUAGE JAVASCRIPT",
+    short_name="fjs",
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
+)

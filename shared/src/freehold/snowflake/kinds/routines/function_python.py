@@ -1,0 +1,93 @@
+"""The FunctionPython kind."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Rule
+from freehold.base.identifiers import split_in_schema
+from freehold.snowflake.kinds.common import handlers
+from freehold.snowflake.kinds.routines import _common
+from freehold.snowflake.model.fields import checked, clause, keyword, unsupported
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import ClausePosition
+
+
+def _check_snowpark(package: str) -> None:
+    if not re.fullmatch(r"snowflake-snowpark-python(==[\w.*]+)?", package):
+        raise ValueError(f"{package!r} isn't snowflake-snowpark-python, with or without ==VERSION: list it in packages")
+
+
+class FunctionPythonSpec(_common.FunctionSpec):
+    """A function whose handler is written in Python."""
+
+    is_aggregate: bool | None = keyword(
+        "AGGREGATE", position=ClausePosition.BEFORE_TYPE, observe=column("is_aggregate"), source="show.is_aggregate"
+    )
+    """Whether it makes one value of many rows. The handler is a class then."""
+    runtime_version: str = handlers.runtime_version()
+    """Version of Python, such as "3.12". Quote it, so that 3.10 isn't read as 3.1."""
+    comment: str | None = _common.comment("user-defined function")
+    """A note for people."""
+    imports: list[handlers.Import] | None = handlers.imports()
+    """Files on stages that the source may import, such as @DB.SCHEMA.STAGE/code.zip. They are read when the function
+    is made: another file of the same name changes nothing."""
+    packages: list[handlers.Package] | None = handlers.packages()
+    """Packages that it needs, such as numpy or pandas==2.2.3, from Snowflake's channel."""
+    snowpark_package: str | None = checked(_check_snowpark, default=None, min_length=1, max_length=256)
+    """The package of Snowpark, which functions can do without: snowflake-snowpark-python, with or without ==VERSION. It
+    takes the place of one in packages."""
+    artifact_repository: str | None = clause(
+        "ARTIFACT_REPOSITORY", render=handlers.repository_clause, check=split_in_schema
+    )
+    """Repository that packages come from, by its fully-qualified name. Snowflake doesn't tell it afterwards."""
+    handler: str = handlers.handler()
+    """Function, or class with a method, that is called: `run`, `module.run`, `Table`."""
+    external_access_integrations: list[Name] | None = handlers.external_access_integrations()
+    """Integrations that let it reach hosts outside of Snowflake."""
+    external_access_integration_refs: list[Reference] | None = unsupported(
+        "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
+    )
+    """ExternalAccessIntegrations, in place of their names."""
+    secrets: list[handlers.SecretUse] | None = handlers.secrets()
+    """Secrets that it may read, which one of the integrations must let through."""
+    body: str | None = _common.body_field(required=False)
+    """The source; by default it is among the imports."""
+
+
+_UNSUPPORTED_TYPES = frozenset({"DECFLOAT"})
+
+
+def _validate(spec: FunctionPythonSpec) -> Iterator[str]:
+    yield from _common.routine_errors(spec)
+    yield from _common.unsupported_type_errors(spec, "Python", _UNSUPPORTED_TYPES, "use NUMBER or FLOAT")
+    yield from handlers.secret_errors(spec.secrets or ())
+    if spec.is_aggregate and _common.returns_table(spec):
+        yield (
+            "spec.returns: an aggregate function returns one value, and no table: name a data type, or leave "
+            "isAggregate out"
+        )
+
+
+FUNCTION_PYTHON = _common.routine_kind(
+    FunctionPythonSpec,
+    "FUNCTION",
+    "PYTHON",
+    language_clause="LANGUAGE PYTHON",
+    short_name="fpy",
+    faults=lambda spec: tuple(_validate(spec)),
+    rules=(
+        Rule(
+            "has(self.body) || (has(self.imports) && size(self.imports) > 0)",
+            "set body, or imports with the file that holds the handler",
+        ),
+        Rule(
+            "!has(self.isAggregate) || !self.isAggregate || !has(self.volatility) || self.volatility == 'VOLATILE'",
+            "an aggregate function can't be IMMUTABLE: leave volatility out",
+            "volatility",
+        ),
+    ),
+    advice=handlers.secret_warnings,
+)

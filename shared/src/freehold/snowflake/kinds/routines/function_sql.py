@@ -1,0 +1,67 @@
+"""The FunctionSQL kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from freehold.api.resource import Rule
+from freehold.snowflake.kinds.routines import _common
+from freehold.snowflake.model.fields import keyword, unsupported
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import ClausePosition
+from freehold.snowflake.sql import datatypes, returns
+
+
+class FunctionSQLSpec(_common.FunctionSpec):
+    """A function whose source is an expression or a query."""
+
+    null_input_behavior: _common.NullInputBehavior | None = unsupported(
+        "a SQL function is always called, also when an argument is NULL: leave the field out"
+    )
+    """Whether it is called when an argument is NULL."""
+    memoizable: bool | None = keyword(
+        "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
+    )
+    """Whether results are remembered for equal arguments."""
+    comment: str | None = _common.comment("user-defined function")
+    """A note for people."""
+    body: str = _common.body_field()
+    """The expression, or the query; of a function that returns a table always a query."""
+
+
+def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:
+    """Yield the reasons why Snowflake would not accept the function as memoizable."""
+    with suppress(datatypes.InvalidDataType):  # reported by the field check
+        result = returns.parse(spec.returns).type
+        if result is None or result.base in ("OBJECT", "VARIANT"):
+            yield f"returns {result or 'a table'}"
+        for each in spec.arguments or ():
+            if datatypes.parse_without_collation(each.type).base in ("ARRAY", "OBJECT", "VARIANT"):
+                yield f"takes {each.type}"
+
+
+def _validate(spec: FunctionSQLSpec) -> Iterator[str]:
+    yield from _common.routine_errors(spec)
+    for reason in _memoization_blockers(spec) if spec.memoizable else ():
+        yield f"spec.memoizable: the results of a function that {reason} can't be remembered: leave it out"
+    tokens = spec.body.split(maxsplit=1)
+    if tokens and tokens[0].upper() not in ("BEGIN", "DECLARE") and spec.body.rstrip().endswith(";"):
+        yield "spec.body: it is one expression or one query: leave out the semicolon at its end"
+
+
+FUNCTION_SQL = _common.routine_kind(
+    FunctionSQLSpec,
+    "FUNCTION",
+    "SQL",
+    language_clause="",
+    short_name="fsql",
+    faults=lambda spec: tuple(_validate(spec)),
+    rules=(
+        Rule(
+            "!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == 'IMMUTABLE'",
+            "the results of a VOLATILE function can't be remembered: set volatility to IMMUTABLE or leave it out",
+            "memoizable",
+        ),
+    ),
+)

@@ -1,0 +1,1 @@
+"""Network policies and network rules."""

@@ -1,0 +1,175 @@
+"""The NetworkPolicy kind."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from ipaddress import IPv4Network
+from typing import Annotated, Any
+
+import orjson
+from pydantic import StringConstraints
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, at_most_one
+from freehold.base import sql
+from freehold.base.identifiers import split, split_in_schema, split_name_list
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Codec, StringSet
+from freehold.snowflake.model.fields import comment, object_name, prop, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+_MAX_ADDRESSES, _MAX_RULES = 2_000, 500
+
+_DETAIL = "lists"
+
+
+def _list_observer(name: str) -> Callable[[Observation], object]:
+    """Return an observer for a list in DESCRIBE output, which has no row for an empty list."""
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(_DETAIL)
+        return UNKNOWN if rows is None else next((row["value"] for row in rows if row["name"] == name), "")
+
+    return read
+
+
+def _parse_network(text: str) -> IPv4Network:
+    try:
+        return IPv4Network(text, strict=False)
+    except ValueError as error:
+        raise ValueError(
+            f"{text!r} is neither an IPv4 address nor a range such as 192.0.2.0/24; IPv6 needs a NetworkRule"
+        ) from error
+
+
+def _check_blockable(text: str) -> None:
+    if _parse_network(text).prefixlen == 0:
+        raise ValueError(f"{text} is every address, which Snowflake refuses to block: name the ranges to keep out")
+
+
+class _AddressesCodec(StringSet):
+    """Codec for a set of IPv4 addresses and CIDR ranges. Host bits in a range are ignored."""
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(sorted({str(_parse_network(each)).removesuffix("/32") for each in value}))
+
+
+class _RulesCodec(Codec):
+    """Codec for a set of network rules. Accounts print either JSON with qualified names or comma-separated bare names."""
+
+    def render(self, value: Any) -> Sql:
+        names = sorted(value) if isinstance(value, frozenset) else [split(each) for each in value]
+        return sql.sql("({all})", all=sql.join([sql.identifier(*each) for each in names], ", "))
+
+    def canonical(self, value: Any) -> frozenset[tuple[str, ...]]:
+        return frozenset(split(each) for each in value)
+
+    def read(self, raw: object) -> frozenset[tuple[str, ...]]:
+        text = str(raw or "")
+        if text.startswith("["):
+            return self.canonical([each["fullyQualifiedRuleName"] for each in orjson.loads(text)])
+        return self.canonical(split_name_list(text))
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        if all(len(each) > 1 for each in observed):
+            return bool(desired == observed)
+        return sorted(each[-1] for each in desired) == sorted(each[-1] for each in observed)
+
+
+def _addresses_field(prefix: str, check: Callable[[str], object]) -> Any:
+    keyword = f"{prefix}_IP_LIST"
+    return prop(
+        keyword,
+        observe=_list_observer(keyword),
+        codec=_AddressesCodec(),
+        reset=set_to(()),
+        details=(_DETAIL,),
+        check=check,
+        alias=f"{prefix.lower()}IPList",
+        max_length=_MAX_ADDRESSES,
+    )
+
+
+def _rules_field(prefix: str) -> Any:
+    keyword = f"{prefix}_NETWORK_RULE_LIST"
+    return prop(
+        keyword,
+        observe=_list_observer(keyword),
+        codec=_RulesCodec(),
+        reset=set_to(()),
+        details=(_DETAIL,),
+        check=split_in_schema,
+        max_length=_MAX_RULES,
+    )
+
+
+_rule_refs = partial(ref, "NetworkRule", qualified=True, max_length=_MAX_RULES)
+
+Address = Annotated[str, StringConstraints(min_length=7, max_length=18)]
+RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+
+
+class NetworkPolicySpec(SnowflakeSpec):
+    """From where users may sign in, once it is attached to the account or to them."""
+
+    name: Name = object_name()
+    """The policy's name as it is stored: case kept, never folded."""
+    allowed_network_rule_list: list[RuleName] | None = _rules_field("ALLOWED")
+    """Network rules that let in, each by its fully-qualified name: DATABASE.SCHEMA.NAME."""
+    allowed_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="allowed_network_rule_list")
+    """The NetworkRules that let in, in place of their names."""
+    blocked_network_rule_list: list[RuleName] | None = _rules_field("BLOCKED")
+    """Network rules that keep out, each by its fully-qualified name. What is blocked stays out, even if it is also
+    allowed."""
+    blocked_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="blocked_network_rule_list")
+    """The NetworkRules that keep out, in place of their names."""
+    allowed_ip_list: list[Address] | None = _addresses_field("ALLOWED", _parse_network)
+    """IPv4 addresses and ranges, such as 192.0.2.0/24, that are let in. Empty without allowed rules lets nobody in."""
+    blocked_ip_list: list[Address] | None = _addresses_field("BLOCKED", _check_blockable)
+    """IPv4 addresses and ranges that are kept out, even if they are also allowed."""
+    comment: str | None = comment()
+    """A note for people."""
+
+
+_ALLOW_FIELDS = ("allowed_ip_list", "allowed_network_rule_list", "allowed_network_rule_refs")
+
+
+def _validate(spec: NetworkPolicySpec) -> Iterator[str]:
+    """Require an explicit allow list, because a policy that allows nothing locks out all of its users."""
+    if all(getattr(spec, each) is None for each in _ALLOW_FIELDS) and not spec.management_policies.observe_only:
+        yield (
+            "spec.allowedIPList: a policy that allows nothing lets nobody sign in: list addresses here or rules in "
+            "allowedNetworkRuleRefs, or write allowedIPList: [] if that is meant"
+        )
+
+
+def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
+    allow_lists = [getattr(spec, each) for each in _ALLOW_FIELDS]
+    if any(each is not None for each in allow_lists) and not any(allow_lists):
+        yield "nothing is allowed: whoever has this policy can't sign in"
+
+
+NETWORK_POLICY = Kind(
+    spec=NetworkPolicySpec,
+    domain=Domain.ACCOUNT,
+    object_type="NETWORK POLICY",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("np",),
+    # CREATE OR ALTER is not used because Snowflake rejects it for an attached policy.
+    separator=" ",
+    shown_by_name=False,
+    shown_in_pages=False,
+    details={_DETAIL: Target.describe},
+    rules=(
+        at_most_one("allowedNetworkRuleList", "allowedNetworkRuleRefs"),
+        at_most_one("blockedNetworkRuleList", "blockedNetworkRuleRefs"),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
+)

@@ -1,0 +1,103 @@
+"""The NetworkPolicyAttachment kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Literal
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.base import sql
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Identifier
+from freehold.snowflake.model.fields import immutable, object_name, prop, ref
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+
+_PARAMETER = "NETWORK_POLICY"
+
+
+class NetworkPolicyAttachmentSpec(SnowflakeSpec):
+    """The network policy of the account or of a user: each has one at most. Snowflake refuses one that would keep out
+    the address that Freehold itself comes from."""
+
+    policy_name: Name | None = prop(_PARAMETER, show="value", codec=Identifier())
+    """Stored name of the policy. Another one takes its place at once."""
+    policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="policy_name")
+    """The NetworkPolicy, in place of its name."""
+    target_type: Literal["ACCOUNT", "USER"] = object_name()
+    """Whether all users have it, or one. A user's own policy counts in place of the account's."""
+    target_name: Name | None = immutable()
+    """Stored name of the user."""
+    target_ref: Reference | None = ref("User", resolves_to="target_name", parent=True)
+    """The User, in place of the name."""
+
+
+def _bindings(spec: NetworkPolicyAttachmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    holder = bindings.ACCOUNT
+    if spec.target_type == "USER":
+        holder = bindings.object_part("USER", *(yield from resolve_field(spec, "target_name", namespace, kinds)))
+    return (bindings.attachment("NETWORK POLICY", holder),)
+
+
+def _target_clause(binding: Binding) -> Sql:
+    holder = bindings.parse_attachment_target(binding)
+    keyword = sql.keywords(holder.type)
+    return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    query = sql.sql("SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN {target}", target=_target_clause(binding))
+    return ListQuery(query, "key", (_PARAMETER,))
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    """Return whether the policy is set directly on the target. SHOW also reports a policy that a user inherits."""
+    return (
+        row["key"] == _PARAMETER
+        and row["level"] == bindings.parse_attachment_target(binding).type
+        and bool(row["value"])
+    )
+
+
+def _set(binding: Binding, spec: Any) -> Sql:
+    policy = sql.identifier(spec.policy_name)
+    return sql.sql("ALTER {target} SET NETWORK_POLICY = {policy}", target=_target_clause(binding), policy=policy)
+
+
+def _unset(binding: Binding, _force: bool) -> Sql:
+    return sql.sql("ALTER {target} UNSET NETWORK_POLICY", target=_target_clause(binding))
+
+
+def _warnings(spec: NetworkPolicyAttachmentSpec) -> Iterator[str]:
+    if spec.target_type == "ACCOUNT":
+        yield "all users of the account without a policy of their own can sign in only as this policy lets them"
+
+
+NETWORK_POLICY_ATTACHMENT = Kind(
+    spec=NetworkPolicyAttachmentSpec,
+    domain=Domain.ACCOUNT,
+    object_type="NETWORK POLICY ATTACHMENT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("npa",),
+    slots=_bindings,
+    privileges={"ATTACH POLICY": "targetType ACCOUNT"},
+    filling=BindingStatements(
+        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("policy_name",), refill=_set
+    ),
+    rules=(
+        exactly_one("policyName", "policyRef"),
+        Rule(
+            "(self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))",
+            "a USER needs targetName or targetRef, the ACCOUNT has neither",
+            "targetName",
+        ),
+        Rule("!has(self.targetName) || !has(self.targetRef)", "set at most one of targetName and targetRef"),
+    ),
+    advice=lambda spec: tuple(_warnings(spec)),
+)

@@ -1,0 +1,189 @@
+"""The NetworkRule kind."""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import partial
+from ipaddress import IPv4Network, IPv6Network
+from typing import Annotated, Literal
+
+from pydantic import StringConstraints
+
+from freehold.api.resource import Domain, Rule
+from freehold.snowflake.model.codecs import Choice, StringSet
+from freehold.snowflake.model.fields import comment, prop
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import KEEP, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+
+_LABEL = re.compile(r"(?!-)[a-z0-9_-]{1,63}", re.IGNORECASE)
+_PORTS = re.compile(r"([0-9]{1,5})(?:-([0-9]{1,5}))?")
+_MAX_PORT = 65_535
+_ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - not a bind address
+_COMMA_OUTSIDE_BRACES = re.compile(r",(?![^{]*\})")
+
+
+# --- Values ---
+
+
+def _is_network(version: type[IPv4Network | IPv6Network], value: str) -> bool:
+    try:
+        version(value, strict=False)
+    except ValueError:
+        return False
+    return True
+
+
+def _is_endpoint(value: str) -> bool:
+    host, colon, ports = value.partition(":")
+    if colon and not _is_port_range(ports):
+        return False
+    return _is_domain(host) or (host == _ANY_ADDRESS and ports in ("", "80", "443"))
+
+
+def _is_domain(text: str) -> bool:
+    """Return whether a string is a domain with at least two labels. The first label may contain one asterisk."""
+    first, *others = text.split(".")
+    labels = (first.replace("*", "x", 1), *others)
+    return bool(others) and others[-1][:1].isalpha() and all(map(_LABEL.fullmatch, labels))
+
+
+def _is_port_range(text: str) -> bool:
+    """Return whether a string is a port or a port range. Port 0 means all ports."""
+    match = _PORTS.fullmatch(text)
+    numbers = [int(each) for each in match.groups() if each] if match else []
+    return bool(numbers) and numbers == sorted(numbers) and numbers[-1] <= _MAX_PORT
+
+
+def _is_psc_connection(value: str) -> bool:
+    """Return whether a string is a Private Service Connect ID, optionally in the form `{id:addresses}`."""
+    match = re.fullmatch(r"[0-9]+|\{[0-9]+:([^{}]+)\}", value)
+    return match is not None and all(_is_network(IPv4Network, each) for each in (match[1] or _ANY_ADDRESS).split(","))
+
+
+@dataclass(frozen=True, slots=True)
+class _IdentifierType:
+    """A type of network identifier.
+
+    Attributes:
+        modes: Rule modes that support the type.
+        is_valid: Predicate for values of the type.
+        description: Description of the expected format, for error messages.
+    """
+
+    modes: tuple[str, ...]
+    is_valid: Callable[[str], bool]
+    description: str
+
+
+_HOST_PORT_TYPE = _IdentifierType(
+    ("EGRESS",), _is_endpoint, "a domain with a dot, perhaps with a port, such as example.com:443"
+)
+
+_IDENTIFIER_TYPES: Mapping[str, _IdentifierType] = {
+    "IPV4": _IdentifierType(
+        ("INGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS"),
+        partial(_is_network, IPv4Network),
+        "an IPv4 address or range, such as 192.0.2.0/24",
+    ),
+    "IPV6": _IdentifierType(
+        ("INGRESS",), partial(_is_network, IPv6Network), "an IPv6 address or range, such as 2001:db8::/32"
+    ),
+    "AWSVPCEID": _IdentifierType(
+        ("INGRESS", "INTERNAL_STAGE", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"),
+        lambda value: re.fullmatch("vpce-[0-9a-f]+", value) is not None,
+        "the id of a VPC endpoint, such as vpce-0fa383eb170331202; that of a VPC doesn't do",
+    ),
+    "AZURELINKID": _IdentifierType(
+        ("INGRESS",),
+        lambda value: re.fullmatch("[0-9]+", value) is not None,
+        "the LinkID of a private endpoint, which is a number that SYSTEM$GET_PRIVATELINK_AUTHORIZED_ENDPOINTS tells",
+    ),
+    "GCPPSCID": _IdentifierType(
+        ("INGRESS",),
+        _is_psc_connection,
+        "the id of a Private Service Connect endpoint, which is a number, or {id:addresses}",
+    ),
+    "HOST_PORT": _HOST_PORT_TYPE,
+    "PRIVATE_HOST_PORT": _HOST_PORT_TYPE,
+    "COMPUTE_POOL": _IdentifierType(("INGRESS",), lambda _value: True, "the name of a compute pool"),
+}
+"""Source: "CREATE NETWORK RULE" and "Network rules" in the Snowflake documentation."""
+
+
+class _ValuesCodec(StringSet):
+    """Codec for a set of network identifiers. Google Cloud identifiers can contain commas inside braces."""
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return self.canonical([each.strip() for each in _COMMA_OUTSIDE_BRACES.split(str(raw or "")) if each.strip()])
+
+
+def _observe_values(observation: Observation) -> object:
+    rows = (observation.details or {}).get("values")
+    return UNKNOWN if rows is None else rows[0]["value_list"] if rows else ""
+
+
+# --- Kind ---
+
+
+_fixed_prop = partial(prop, codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True)
+"""Declare a required keyword property that ALTER cannot change."""
+
+
+class NetworkRuleSpec(InSchemaSpec):
+    """Places in a network that policies and integrations let through, or keep out."""
+
+    type: Literal[
+        "IPV4", "IPV6", "AWSVPCEID", "AZURELINKID", "GCPPSCID", "HOST_PORT", "PRIVATE_HOST_PORT", "COMPUTE_POOL"
+    ] = _fixed_prop("TYPE", show="type")
+    """What the values are."""
+    value_list: (
+        list[Annotated[str, StringConstraints(min_length=1, max_length=1024, pattern=r"^[^,{\s]+$|^\{[^{}\s]+\}$")]]
+        | None
+    ) = prop("VALUE_LIST", observe=_observe_values, codec=_ValuesCodec(), details=("values",), max_length=10_000)
+    """The places, such as 10.0.0.0/8 or example.com:443, written as the type has them. Their order means nothing."""
+    mode: Literal[
+        "INGRESS", "INTERNAL_STAGE", "EGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"
+    ] = _fixed_prop("MODE", show="mode")
+    """What the rule is about: requests to Snowflake, to its internal stages, or from it to the outside."""
+    comment: str | None = comment()
+    """A note for people."""
+
+
+def _validate(spec: NetworkRuleSpec) -> Iterator[str]:
+    type_, values = _IDENTIFIER_TYPES[spec.type], spec.value_list or ()
+    for index, value in enumerate(values):
+        if not type_.is_valid(value):
+            yield f"spec.valueList[{index}]: {value!r} is no value of type {spec.type}, which is {type_.description}"
+    if spec.type == "PRIVATE_HOST_PORT" and len(values) > 1:
+        yield f"spec.valueList: a rule of type {spec.type} has one value, not {len(values)}: make a rule for each"
+
+
+NETWORK_RULE = Kind(
+    spec=NetworkRuleSpec,
+    domain=Domain.SCHEMA,
+    object_type="NETWORK RULE",
+    level=Scope.SCHEMA,
+    holds_data=False,
+    short_names=("nr",),
+    create_or_alter=True,
+    details={"values": Target.describe},
+    volatile=frozenset({"entries_in_valuelist"}),
+    rules=(
+        *IN_SCHEMA_RULES,
+        *(
+            Rule(
+                f"self.type != '{name}' || self.mode in {list(each.modes)}",
+                f"a rule of type {name} has mode {' or '.join(each.modes)}",
+                "mode",
+            )
+            for name, each in _IDENTIFIER_TYPES.items()
+        ),
+    ),
+    faults=lambda spec: tuple(_validate(spec)),
+)

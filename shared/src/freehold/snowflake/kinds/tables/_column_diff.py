@@ -1,0 +1,354 @@
+"""Compare declared and observed columns, and derive changes that never lose data without confirmation.
+
+Columns are added, widened, renamed and commented with ALTER. Other changes require a new column or table and are
+reported. Column pairs and policy comparison are also used for views.
+
+Source: "ALTER TABLE" and "ALTER TABLE ... ALTER COLUMN" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Generic, Protocol, TypeVar
+
+from freehold.base import sql
+from freehold.base.identifiers import qualified
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
+from freehold.snowflake.kinds.tables import _columns
+from freehold.snowflake.kinds.tables._columns import (
+    MASKING,
+    PROJECTION,
+    ObservedColumn,
+    TableColumn,
+    column_definition,
+    parse_identity,
+    policy_clause,
+)
+from freehold.snowflake.model.observation import Unknown
+from freehold.snowflake.model.property import FOREIGN_VALUE_REMEDY, AlterAction, Change, ItemDiff, tracked_item_name
+from freehold.snowflake.sql import datatypes, lexer
+
+ALTER = "ALTER"
+
+
+class DeclaredColumn(Protocol):
+    """A column declared in a table or view spec."""
+
+    @property
+    def name(self) -> str: ...
+
+    @property
+    def previous_name(self) -> str | None: ...
+
+    @property
+    def masking(self) -> AttachedPolicy | None: ...
+
+    @property
+    def projection(self) -> AttachedPolicy | None: ...
+
+
+C_co = TypeVar("C_co", bound=DeclaredColumn, covariant=True)
+
+
+@dataclass(frozen=True, slots=True)
+class ColumnPair(Generic[C_co]):
+    """A declared column and its observed counterpart.
+
+    Attributes:
+        tracked: Names of the fields, columns and column attributes that were ever applied.
+        schema_evolution: True if loads can add columns and drop NOT NULL.
+    """
+
+    column: C_co
+    observed: ObservedColumn
+    tracked: Collection[str]
+    schema_evolution: bool = False
+
+    def was_applied(self, attribute: str) -> bool:
+        """Return whether an attribute was ever applied, under the column's current or previous name."""
+        names = (self.column.name, self.column.previous_name)
+        return any(name is not None and tracked_item_name("columns", name, attribute) in self.tracked for name in names)
+
+    def was_policy_applied(self, attribute: str, policy: AttachedPolicy) -> bool:
+        """Return whether this resource attached the policy."""
+        return self.was_applied(tracked_item_name(attribute, qualified(policy.parts)))
+
+    def unalterable_diff(
+        self, attribute: str, desired: object, observed: object, change: Change, remedy: str = ""
+    ) -> ItemDiff:
+        """Return a difference that ALTER cannot correct."""
+        return ItemDiff(self.path(attribute), desired, observed, change, remedy=remedy)
+
+    def alter_diff(
+        self, attribute: str, desired: object, observed: object, clause: Sql, *, alone: bool = False
+    ) -> ItemDiff:
+        """Return a difference that an ALTER COLUMN clause corrects."""
+        clause = sql.sql("COLUMN {name} {clause}", name=sql.identifier(self.column.name), clause=clause)
+        return ItemDiff(
+            self.path(attribute), desired, observed, actions=(AlterAction(ALTER, clause, separate_statement=alone),)
+        )
+
+    def path(self, attribute: str) -> str:
+        return tracked_item_name("", self.column.name, attribute)
+
+
+def column_policy_diff(pair: ColumnPair[DeclaredColumn]) -> Iterator[ItemDiff]:
+    """Yield the differences in a column's masking and projection policies."""
+    yield from _diff_policy(pair, "maskingPolicy", MASKING, pair.column.masking, pair.observed.masking)
+    yield from _diff_policy(pair, "projectionPolicy", PROJECTION, pair.column.projection, pair.observed.projection)
+
+
+def _diff_policy(
+    pair: ColumnPair[DeclaredColumn],
+    attribute: str,
+    sql_type: str,
+    desired: AttachedPolicy | None,
+    observed: AttachedPolicy | Unknown | None,
+) -> Iterator[ItemDiff]:
+    """Compare one policy. FORCE replaces it without leaving the column unprotected. Foreign policies are not replaced."""
+    if isinstance(observed, Unknown):
+        return
+    current = str(observed) if observed else None
+    if desired is None:
+        if observed and pair.was_policy_applied(attribute, observed):
+            yield pair.alter_diff(attribute, None, current, sql.keywords(f"UNSET {sql_type}"), alone=True)
+    elif (
+        observed
+        and not column_policies.is_same_policy(desired, observed)
+        and not pair.was_policy_applied(attribute, observed)
+    ):
+        yield pair.unalterable_diff(attribute, str(desired), current, Change.REPORT_ONLY, FOREIGN_VALUE_REMEDY)
+    elif not column_policies.is_same_policy(desired, observed):
+        policy = policy_clause(sql_type, pair.column.name, desired)
+        clause = sql.sql("SET {policy}{force}", policy=policy, force=sql.keywords(" FORCE" if observed else ""))
+        yield pair.alter_diff(attribute, str(desired), current, clause, alone=True)
+
+
+ADD, DROP, RENAME = "ADD COLUMN", "DROP COLUMN", "RENAME COLUMN"
+
+
+class HasTableColumns(Protocol):
+    """A spec with table columns."""
+
+    columns: list[TableColumn]
+    dropped_columns: list[str] | None
+    enable_schema_evolution: bool | None
+
+
+def diff_columns(
+    spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    """Yield the differences in a table's columns, in an order in which they can be applied.
+
+    Args:
+        tracked: Names of the fields, columns and column attributes that were ever applied.
+    """
+    names = {each.name for each in observed_columns}
+    renamed = {old: each for each in spec.columns if (old := renamed_from(each, names)) is not None}
+    yield from (_rename_diff(column, old) for old, column in renamed.items())
+    # Keep the table's column order, which a rename does not change.
+    after_renames = (
+        replace(each, name=renamed[each.name].name) if each.name in renamed else each for each in observed_columns
+    )
+    live = {each.name: each for each in after_renames}
+    pairs = [
+        ColumnPair(column, live[column.name], tracked, schema_evolution=bool(spec.enable_schema_evolution))
+        for column in spec.columns
+        if column.name in live
+    ]
+    for compare in _COLUMN_COMPARISONS:
+        for pair in pairs:
+            yield from compare(pair)
+    yield from (_add_diff(each) for each in spec.columns if each.name not in live)
+    yield from _diff_undeclared(spec, live, tracked)
+    if any(not each.printed for each in observed_columns):
+        yield from _diff_order(spec, live)
+
+
+def diff_dropped_columns(
+    spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], _tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    """Yield a drop for each column in droppedColumns that still exists."""
+    kept = {name for each in spec.columns for name in (each.name, each.previous_name)}
+    existing = {each.name: each for each in observed_columns}
+    for name in spec.dropped_columns or ():
+        if name in existing and name not in kept:
+            yield ItemDiff(
+                f"[{name}]",
+                None,
+                str(existing[name].type),
+                Change.CONFIRMED_DESTRUCTIVE,
+                (AlterAction(DROP, sql.identifier(name)),),
+                message="is listed, and still there",
+                remedy="it was added after the list had its effect: drop it yourself, or declare it in place of that",
+                causes=(tracked_item_name("columns", name),),
+            )
+
+
+def renamed_from(column: TableColumn, live: Collection[str]) -> str | None:
+    """Return the name of the existing column to rename to `column`, or None if there is nothing to rename."""
+    old = column.previous_name
+    return old if old is not None and old in live and column.name not in live else None
+
+
+def _rename_diff(column: TableColumn, old: str) -> ItemDiff:
+    clause = sql.sql("{old} TO {new}", old=sql.identifier(old), new=sql.identifier(column.name))
+    return ItemDiff(
+        f"[{column.name}]", column.name, old, actions=(AlterAction(RENAME, clause, separate_statement=True),)
+    )
+
+
+def _add_diff(column: TableColumn) -> ItemDiff:
+    return ItemDiff(
+        f"[{column.name}]",
+        column.type,
+        None,
+        actions=(AlterAction(ADD, column_definition(column)),),
+        message="is declared, and missing",
+    )
+
+
+def _diff_order(spec: HasTableColumns, live: Collection[str]) -> Iterator[ItemDiff]:
+    """Report a column order that differs from the table's. This is only useful while the manifest is being changed."""
+    declared = [each.name for each in spec.columns]
+    actual = [name for name in live if name in declared] + [name for name in declared if name not in live]
+    if declared != actual:
+        message = f"keep the order of their creation in the table: {', '.join(actual)}"
+        yield ItemDiff("", tuple(declared), tuple(actual), Change.REPORT_ONLY, message=message)
+
+
+def _diff_undeclared(
+    spec: HasTableColumns, live: Mapping[str, ObservedColumn], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    """Report undeclared columns, unless schema evolution allows loads to add them."""
+    known = {each.name for each in spec.columns}.union(spec.dropped_columns or ())
+    for name, column in live.items():
+        if name in known or spec.enable_schema_evolution:
+            continue
+        type_ = str(column.type)
+        if tracked_item_name("columns", name) in tracked:
+            yield ItemDiff(
+                f"[{name}]",
+                None,
+                type_,
+                Change.DESTRUCTIVE,
+                message="isn't declared any more, and dropping it would lose its data",
+                remedy=f"declare it; or, if it was renamed, give the new column previousName {name}; or list it in "
+                "droppedColumns to lose it with its data",
+            )
+        else:
+            yield ItemDiff(
+                f"[{name}]",
+                None,
+                type_,
+                Change.REPORT_ONLY,
+                message=f"of type {type_} is there and isn't declared",
+                remedy="declare it, or list it in droppedColumns to lose it with its data",
+            )
+
+
+def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    desired, observed = datatypes.parse(pair.column.type), pair.observed.type
+    if datatypes.matches(desired, observed):
+        return
+    values = (str(desired), str(observed))
+    if datatypes.is_widening(observed, desired):
+        yield pair.alter_diff("type", *values, sql.keywords(f"SET DATA TYPE {desired.ddl}"))
+    elif not (desired.known and observed.known):
+        yield pair.unalterable_diff(
+            "type", *values, Change.REPORT_ONLY, "this release doesn't know the type, and leaves it as it is"
+        )
+    else:
+        yield pair.unalterable_diff(
+            "type",
+            *values,
+            Change.DESTRUCTIVE,
+            f"a type can only be widened: declare {observed}; or add a column of the new type, copy what it holds, and "
+            "list the old one in droppedColumns",
+        )
+
+
+def _diff_comment(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    desired, observed = pair.column.comment, pair.observed.comment
+    if (desired or "") == observed or (desired is None and not pair.was_applied("comment")):
+        return
+    clause = sql.sql("COMMENT {text}", text=sql.literal(desired)) if desired else sql.keywords("UNSET COMMENT")
+    yield pair.alter_diff("comment", desired, observed, clause)
+
+
+def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    """Compare defaults. ALTER can only replace one sequence with another."""
+    desired, observed = pair.column.default_sql, pair.observed.default
+    if desired is None or pair.column.identity is not None:
+        return
+    equal = _columns.defaults_equal(desired, observed)
+    if equal is True:
+        return
+    if pair.column.sequence is not None and _columns.is_sequence_default(observed):
+        yield pair.alter_diff("sequence", desired, observed, sql.keywords(f"SET DEFAULT {desired}"))
+        return
+    certain = equal is False or not pair.observed.printed
+    yield pair.unalterable_diff(
+        "default",
+        desired,
+        observed,
+        Change.RECREATE if certain else Change.REPORT_ONLY,
+        "a default can't be changed: write it as Snowflake prints it, if that means the same",
+    )
+
+
+def _diff_identity(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    desired, observed = pair.column.identity, parse_identity(pair.observed.default)
+    if desired is None:
+        return
+    if observed is not None and desired.order is None:
+        observed = observed.model_copy(update={"order": None})
+    if desired != observed:
+        yield pair.unalterable_diff("identity", str(desired), pair.observed.default, Change.RECREATE)
+
+
+def _diff_expression(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    desired, observed = pair.column.expression, pair.observed.expression
+    if desired is None or (
+        observed is not None and lexer.canonical_tokens(desired) == lexer.canonical_tokens(observed)
+    ):
+        return
+    uncertain = observed is not None and pair.observed.printed
+    yield pair.unalterable_diff(
+        "expression",
+        desired,
+        observed,
+        Change.REPORT_ONLY if uncertain else Change.RECREATE,
+        "an expression can't be changed: write it as Snowflake prints it, if that means the same",
+    )
+
+
+def _diff_collation(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    desired, observed = pair.column.collate, pair.observed.type.collation or ""
+    if desired is not None and desired.lower() != observed.lower():
+        yield pair.unalterable_diff("collate", desired, observed, Change.RECREATE)
+
+
+def _diff_nullable(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+    """Compare nullability. This runs last because SET NOT NULL can fail. Primary key columns are always NOT NULL."""
+    desired, observed = pair.column.nullable, pair.observed.nullable
+    if desired is None:
+        if not pair.was_applied("nullable"):
+            return
+        desired = True
+    if desired == observed or pair.observed.key:
+        return
+    if not desired and pair.schema_evolution and pair.was_applied("nullable"):
+        remedy = "schema evolution lets loads take NOT NULL away: leave nullable out, or set NOT NULL yourself"
+        yield pair.unalterable_diff("nullable", desired, observed, Change.REPORT_ONLY, remedy)
+    else:
+        clause = sql.keywords("DROP NOT NULL" if desired else "SET NOT NULL")
+        yield pair.alter_diff("nullable", desired, observed, clause, alone=not desired)
+
+
+_COLUMN_COMPARISONS: tuple[Callable[[ColumnPair[TableColumn]], Iterator[ItemDiff]], ...] = (
+    _diff_type, _diff_comment, _diff_default, _diff_identity, _diff_expression, _diff_collation, column_policy_diff, _diff_nullable,
+)  # fmt: skip

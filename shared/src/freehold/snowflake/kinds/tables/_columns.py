@@ -1,0 +1,331 @@
+"""Table columns: spec model, DESCRIBE parsing, CREATE definitions and comparison of defaults.
+
+Snowflake rewrites default expressions and prints sequence names unquoted. Two defaults are known to differ only if both
+are literals or sequences.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from pydantic import ConfigDict
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import Rule, at_most_one, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import qualified, split, split_in_schema
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import AttachedPolicy, MaskingPolicyUse, PolicyUse
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import attribute, checked, ref, tags
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
+from freehold.snowflake.model.property import KEEP, Change, Target
+from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
+
+DETAIL = "columns"
+"""Key of the column query among a kind's detail queries."""
+
+MASKING, PROJECTION = "MASKING POLICY", "PROJECTION POLICY"
+
+
+def columns_query(target: Target) -> Sql:
+    """Build the query that lists a table's columns in order."""
+    return sql.sql("DESCRIBE TABLE {name} TYPE = COLUMNS", name=target.name)
+
+
+def parse_column_type(text: str) -> DataType:
+    """Parse a column type.
+
+    Raises:
+        InvalidDataType: The string is not a type, or contains more than a type, such as a collation.
+    """
+    if datatypes.parse(text).collation is not None:
+        raise InvalidDataType(f"the collation has a field of its own, collate: {text!r}")
+    return datatypes.parse_without_collation(text)
+
+
+class ColumnIdentity(Model):
+    """Settings of an auto-incrementing column."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")
+        )
+    )
+
+    start: int = 1
+    """First number."""
+    increment: int = 1
+    """Step to the next one; may be negative."""
+    order: bool | None = None
+    """Whether numbers grow in the order of insertion. By default as the account's NOORDER_SEQUENCE_AS_DEFAULT says."""
+
+    def __str__(self) -> str:
+        order = {True: " ORDER", False: " NOORDER", None: ""}[self.order]
+        return f"IDENTITY START {self.start} INCREMENT {self.increment}{order}"
+
+
+class TableColumn(Model):
+    """A column."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            at_most_one("default", "sequence", "sequenceRef", "identity", "expression"),
+            Rule(
+                "!has(self.expression) || !has(self.nullable) || self.nullable",
+                "a virtual column takes NULL: leave nullable out",
+                "nullable",
+            ),
+        )
+    )
+
+    name: Name
+    """The column's name as it is stored: case kept, never folded."""
+    type: str = checked(parse_column_type, min_length=1, max_length=16_384)
+    """Its data type, in any spelling that Snowflake takes. It can be widened: a longer text, more digits."""
+    nullable: bool | None = attribute()
+    """Whether it takes NULL, which it does by itself unless it belongs to the primary key."""
+    default: str | None = attribute(reset=KEEP, check=lexer.check_expression, max_length=65_536)
+    """Value of new rows that give none: an expression. It belongs to the creation of the column."""
+    sequence: str | None = attribute(reset=KEEP, check=split_in_schema, max_length=1024)
+    """Sequence that gives new rows their value, by its fully-qualified name; another sequence may take its place."""
+    sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True)
+    """The Sequence, in place of its name."""
+    identity: ColumnIdentity | None = attribute(reset=KEEP, change=Change.RECREATE)
+    """Count new rows. Only for whole numbers."""
+    expression: str | None = attribute(
+        reset=KEEP, change=Change.RECREATE, check=lexer.check_expression, max_length=65_536
+    )
+    """Makes it a virtual column: what it is computed by."""
+    collate: str | None = attribute(reset=KEEP, change=Change.RECREATE, check=datatypes.check_collation, max_length=256)
+    """Collation of a text, such as en-ci. By default that of the table, schema, database or account."""
+    comment: str | None = attribute(max_length=1_000_000)
+    """A note for people."""
+    masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
+    """The masking policy that hides its values."""
+    projection_policy: PolicyUse | None = column_policies.column_policy_attribute()
+    """The projection policy that says who may select it."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+    previous_name: Name | None = None
+    """Name that it had before: a column of that name is renamed, with its data. Harmless afterwards."""
+
+    @property
+    def default_sql(self) -> str | None:
+        """The identity, sequence or expression that DESCRIBE would report as the default, in the spec's spelling."""
+        if self.identity:
+            return str(self.identity)
+        return f"{qualified(split(self.sequence))}.NEXTVAL" if self.sequence else self.default
+
+    @property
+    def masking(self) -> AttachedPolicy | None:
+        """The masking policy, with its USING columns other than this column."""
+        use = self.masking_policy
+        return column_policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
+
+    @property
+    def projection(self) -> AttachedPolicy | None:
+        return column_policies.from_spec(self.projection_policy) if self.projection_policy else None
+
+
+@dataclass(frozen=True, slots=True)
+class ObservedColumn:
+    """An observed column.
+
+    Attributes:
+        name: Exact name.
+        type: Data type, including the collation.
+        key: True if the column is part of the primary key.
+        default: Default expression or IDENTITY clause.
+        expression: Expression of a virtual column.
+        comment: Empty if there is no comment.
+        masking: Masking policy with its additional USING columns. UNKNOWN if it was not queried.
+        projection: Projection policy. UNKNOWN if it was not queried.
+        printed: True if the strings come from Snowflake, false if they come from a spec.
+    """
+
+    name: str
+    type: DataType
+    nullable: bool = True
+    key: bool = False
+    default: str | None = None
+    expression: str | None = None
+    comment: str = ""
+    masking: AttachedPolicy | Unknown | None = UNKNOWN
+    projection: AttachedPolicy | Unknown | None = UNKNOWN
+    printed: bool = True
+
+
+class ColumnsCodec(Codec):
+    """Codec for the columns of a table."""
+
+    def canonical(self, value: Sequence[TableColumn]) -> tuple[ObservedColumn, ...]:
+        """Return the columns that creating a table from the spec would produce."""
+        return tuple(
+            ObservedColumn(
+                each.name,
+                datatypes.parse_observed(
+                    f"{each.type} COLLATE {sql.literal(each.collate).text}" if each.collate else each.type
+                ),
+                each.nullable is not False,
+                default=each.default_sql,
+                expression=each.expression,
+                comment=each.comment or "",
+                printed=False,
+            )
+            for each in value
+        )
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+class DroppedColumns(ColumnsCodec):
+    """Codec for droppedColumns."""
+
+    def canonical(self, _value: Sequence[object]) -> tuple[ObservedColumn, ...]:
+        """Return no columns, because listing a column as dropped does not imply that it exists."""
+        return ()
+
+
+def observe_columns(observation: Observation) -> object:
+    """Observe the columns from DESCRIBE, with their policies if these were queried."""
+    details = observation.details or {}
+    rows = details.get(DETAIL)
+    return UNKNOWN if rows is None else tuple(_parse_column(row, details.get(column_policies.DETAIL)) for row in rows)
+
+
+def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn:
+    name = str(row["name"])
+    masking = UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, MASKING, name)
+    if isinstance(masking, AttachedPolicy) and masking.columns:
+        masking = AttachedPolicy(masking.parts, tuple(each for each in masking.columns if each != name))
+    return ObservedColumn(
+        name,
+        datatypes.parse_observed(str(row["type"])),
+        nullable=row.get("null?") != "N",
+        key=row.get("primary key") == "Y",
+        default=_optional_str(row.get("default")),
+        expression=_optional_str(row.get("expression")),
+        comment=_optional_str(row.get("comment")) or "",
+        masking=masking,
+        projection=UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, PROJECTION, name),
+    )
+
+
+def _optional_str(value: object) -> str | None:
+    return str(value) if value not in (None, "") else None
+
+
+def column_definition(column: TableColumn) -> Sql:
+    """Build a column definition for CREATE TABLE or ADD COLUMN."""
+    return sql.join(
+        (sql.identifier(column.name), sql.keywords(parse_column_type(column.type).ddl), *_attribute_clauses(column))
+    )
+
+
+def column_definitions(columns: Sequence[TableColumn]) -> Sql:
+    """Build the column list for CREATE TABLE, without parentheses."""
+    return sql.join(map(column_definition, columns), ", ")
+
+
+def _attribute_clauses(column: TableColumn) -> Iterator[Sql]:
+    if column.expression is not None:
+        yield sql.sql("AS ({expression})", expression=lexer.to_sql(column.expression))
+    if column.nullable is False:
+        yield sql.keywords("NOT NULL")
+    if column.collate is not None:
+        yield sql.sql("COLLATE {collation}", collation=sql.literal(column.collate))
+    if column.identity is not None:
+        yield sql.keywords(str(column.identity))
+    elif column.default_sql is not None:
+        yield sql.sql("DEFAULT {source}", source=lexer.to_sql(column.default_sql))
+    for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
+        # An unresolved reference has no name yet.
+        if policy is not None and policy.parts:
+            yield policy_clause(sql_type, column.name, policy)
+    if column.comment:
+        yield sql.sql("COMMENT {comment}", comment=sql.literal(column.comment))
+
+
+def policy_clause(sql_type: str, name: str, policy: AttachedPolicy) -> Sql:
+    """Build `MASKING POLICY <policy> [USING (<column>, ...)]` or a similar clause for a column.
+
+    Args:
+        name: Column name, which comes first in USING.
+        policy: Policy with only its additional columns.
+    """
+    return column_policies.clause(
+        sql_type, AttachedPolicy(policy.parts, (name, *policy.columns) if policy.columns else ()), "USING"
+    )
+
+
+_IDENTITY = re.compile(r"IDENTITY START (-?[0-9]+) INCREMENT (-?[0-9]+)(?: (ORDER|NOORDER))?", re.IGNORECASE)
+
+
+def parse_identity(default: str | None) -> ColumnIdentity | None:
+    """Parse an IDENTITY clause from a column default. Return None for any other default."""
+    match = _IDENTITY.fullmatch(default or "")
+    if match is None:
+        return None
+    start, increment, order = match.groups()
+    return ColumnIdentity(
+        start=int(start), increment=int(increment), order=None if order is None else order.upper() == "ORDER"
+    )
+
+
+_NUMBER_LITERAL = re.compile(r"[-+]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
+_STRING_LITERAL = re.compile(r"'(?:[^'\\]|'')*'")
+_BOOLEAN_LITERALS = {"TRUE": True, "FALSE": False}
+
+
+def defaults_equal(desired: str, observed: str | None) -> bool | None:
+    """Return whether two column defaults are equal, or None if that cannot be determined.
+
+    Args:
+        desired: Expression in the spec.
+        observed: Default that DESCRIBE prints, or None if there is none.
+    """
+    if observed is None:
+        return desired.strip().upper() == "NULL"
+    if is_sequence_default(desired) and is_sequence_default(observed):
+        return _same_sequence(desired, observed)
+    if _normalize_default(desired) == _normalize_default(observed):
+        return True
+    left, right = _parse_literal(desired.strip()), _parse_literal(observed.strip())
+    return left == right if left is not None and type(left) is type(right) else None
+
+
+def is_sequence_default(default: str | None) -> bool:
+    """Return whether a default is the NEXTVAL of a sequence."""
+    return default is not None and default.upper().endswith(".NEXTVAL")
+
+
+def _same_sequence(desired: str, observed: str) -> bool:
+    """Compare sequence names as unquoted text, because a printed name cannot be split reliably.
+
+    The spec may omit the database and schema.
+    """
+    try:
+        desired_name = ".".join(split(desired))
+    except ValueError:
+        return False
+    return ("." + observed.replace('"', "")).endswith("." + desired_name.replace('"', ""))
+
+
+def _normalize_default(text: str) -> str:
+    """Normalize an expression so that CURRENT_TIMESTAMP and CURRENT_TIMESTAMP() are equal."""
+    return " ".join(lexer.canonical_tokens(text)).replace(" ( )", "")
+
+
+def _parse_literal(text: str) -> object:
+    """Return the value of a literal, or None for any other expression."""
+    if _NUMBER_LITERAL.fullmatch(text):
+        return Decimal(text)
+    return text if _STRING_LITERAL.fullmatch(text) else _BOOLEAN_LITERALS.get(text.upper())

@@ -1,0 +1,268 @@
+"""Columns and data metric functions of a view: spec models, definitions and comparison.
+
+Source: "ALTER VIEW" and "DATA_METRIC_FUNCTION_REFERENCES" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, Protocol
+
+import orjson
+from pydantic import Field
+
+from freehold.api.common import Name
+from freehold.api.model import Model
+from freehold.base import schedules, sql
+from freehold.base.identifiers import split_in_schema, unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import (
+    AttachedPolicy,
+    MaskingPolicyUse,
+    PolicyUse,
+    references_query,
+)
+from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff
+from freehold.snowflake.kinds.tables._columns import MASKING, PROJECTION, ObservedColumn, policy_clause
+from freehold.snowflake.model.codecs import Codec, ScheduleCodec
+from freehold.snowflake.model.fields import attribute, checked, custom
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
+from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, Property, Target
+from freehold.snowflake.sql.datatypes import DataType
+
+_PLACEHOLDER_TYPE = DataType("VARIANT")
+"""Placeholder type for view columns, whose real type depends on the query."""
+
+
+class ViewColumn(Model):
+    """A column of a view."""
+
+    name: Name
+    """The column's name as it is stored: case kept, never folded."""
+    comment: str | None = attribute(max_length=1_000_000)
+    """A note for people."""
+    masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
+    """The masking policy that hides its values."""
+    projection_policy: PolicyUse | None = column_policies.column_policy_attribute()
+    """The projection policy that says who may select it."""
+
+    @property
+    def previous_name(self) -> None:
+        """Always None, because view columns cannot be renamed."""
+
+    @property
+    def masking(self) -> AttachedPolicy | None:
+        """The masking policy, with its USING columns other than this column."""
+        use = self.masking_policy
+        return column_policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
+
+    @property
+    def projection(self) -> AttachedPolicy | None:
+        return column_policies.from_spec(self.projection_policy) if self.projection_policy else None
+
+
+class ViewColumnsCodec(Codec):
+    """Codec for view columns. If a spec has none, CREATE OR ALTER would only remove their comments."""
+
+    def canonical(self, value: Sequence[ViewColumn]) -> tuple[ObservedColumn, ...]:
+        """Return the columns that creating a view from the spec would produce, with placeholder types."""
+        return tuple(
+            ObservedColumn(each.name, _PLACEHOLDER_TYPE, comment=each.comment or "", printed=False) for each in value
+        )
+
+    def read(self, raw: object) -> object:
+        return raw
+
+    def matches(self, desired: object, observed: Sequence[ObservedColumn] | Unknown) -> bool:
+        return not desired and not isinstance(observed, Unknown) and not any(each.comment for each in observed)
+
+
+class HasViewColumns(Protocol):
+    """A spec with view columns."""
+
+    @property
+    def columns(self) -> list[ViewColumn] | None: ...
+
+
+def diff_view_columns(
+    spec: HasViewColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    """Yield the differences in a view's columns.
+
+    Args:
+        tracked: Names of the fields, columns and column attributes that were ever applied.
+    """
+    declared = {each.name: each for each in spec.columns or ()}
+    names = tuple(each.name for each in observed_columns)
+    if declared and tuple(declared) != names:
+        yield ItemDiff("", ", ".join(declared), ", ".join(names), Change.CREATE_OR_ALTER)
+    # If the spec declares no columns, reset the attributes that were applied earlier.
+    compared = observed_columns if not declared else [each for each in observed_columns if each.name in declared]
+    for column in compared:
+        pair = ColumnPair(declared.get(column.name, ViewColumn(name=column.name)), column, tracked)
+        yield from _diff_comment(pair)
+        yield from column_policy_diff(pair)
+
+
+def _diff_comment(pair: ColumnPair[ViewColumn]) -> Iterator[ItemDiff]:
+    """Compare comments. They are set with COMMENT ON COLUMN, because ALTER VIEW has no clause for them."""
+    desired, observed = pair.column.comment, pair.observed.comment
+    if (desired or "") == observed or (desired is None and not pair.was_applied("comment")):
+        return
+    statement = partial(_comment_statement, pair.column.name, desired or "")
+    yield ItemDiff(
+        pair.path("comment"), desired, observed, actions=(AlterAction("", sql.keywords(""), statement=statement),)
+    )
+
+
+def _comment_statement(column: str, comment: str, target: Target) -> Sql:
+    return sql.sql(
+        "COMMENT ON COLUMN {name} IS {text}",
+        name=sql.identifier(*target.parts, column),
+        text=sql.literal(comment),
+    )
+
+
+def definitions(columns: Sequence[ViewColumn], *, with_policies: bool = True) -> Sql:
+    """Build the column list for CREATE VIEW, without parentheses.
+
+    Args:
+        with_policies: Include column policies. CREATE OR ALTER does not apply them.
+    """
+    return sql.join((_definition(each, with_policies=with_policies) for each in columns), ", ")
+
+
+def _definition(column: ViewColumn, *, with_policies: bool) -> Sql:
+    clauses = [sql.identifier(column.name)]
+    for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
+        # An unresolved reference has no name yet.
+        if with_policies and policy is not None and policy.parts:
+            clauses.append(policy_clause(sql_type, column.name, policy))
+    if column.comment:
+        clauses.append(sql.sql("COMMENT {text}", text=sql.literal(column.comment)))
+    return sql.join(clauses)
+
+
+_SCHEDULE_DETAIL, _METRICS_DETAIL = "metric_schedule", "metrics"
+_SCHEDULE_MINUTES = (5, 15, 30, 60, 720, 1440)
+
+
+def _show_schedule(target: Target) -> Sql:
+    # The keyword is TABLE for views too.
+    return sql.sql("SHOW PARAMETERS LIKE 'DATA_METRIC_SCHEDULE' IN TABLE {name}", name=target.name)
+
+
+def _metric_references_query(target: Target) -> Sql:
+    return references_query(target, "DATA_METRIC_FUNCTION_REFERENCES")
+
+
+DATA_METRIC_QUERIES = {_SCHEDULE_DETAIL: _show_schedule, _METRICS_DETAIL: _metric_references_query}
+"""Detail queries that the data metric fields require."""
+
+
+def _check_schedule(text: str) -> None:
+    parsed = schedules.parse_schedule(text)
+    if isinstance(parsed, schedules.Interval) and (
+        "MINUTE" not in text.upper() or parsed.seconds / 60 not in _SCHEDULE_MINUTES
+    ):
+        raise ValueError(f"{text!r} is no interval of data metrics: write '<n> MINUTE' with one of {_SCHEDULE_MINUTES}")
+
+
+def _observe_schedule(observation: Observation) -> object:
+    rows = (observation.details or {}).get(_SCHEDULE_DETAIL)
+    return UNKNOWN if rows is None else next((row["value"] for row in rows if row["level"]), None)
+
+
+def _alter_schedule(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
+    if desired is None:
+        return (target.alter(sql.keywords("UNSET DATA_METRIC_SCHEDULE")),)
+    return (target.alter(sql.sql("SET DATA_METRIC_SCHEDULE = {it}", it=sql.literal(desired))),)
+
+
+def data_metric_schedule_field() -> Any:
+    """Declare the dataMetricSchedule field. It must precede dataMetricFunctions, because the schedule is set first."""
+    return custom(
+        alter=_alter_schedule,
+        observe=_observe_schedule,
+        source="parameters.DATA_METRIC_SCHEDULE",
+        codec=ScheduleCodec(),
+        details=(_SCHEDULE_DETAIL,),
+        check=_check_schedule,
+        min_length=1,
+        max_length=256,
+    )
+
+
+class DataMetric(Model):
+    """A data metric function with the columns that it measures."""
+
+    function: str = checked(split_in_schema, min_length=1, max_length=1024)
+    """Its fully-qualified name as SQL reads it, such as SNOWFLAKE.CORE.NULL_COUNT."""
+    columns: list[Name] = Field(max_length=100)
+    """Columns that it is given, in the order of its arguments; none for one such as ROW_COUNT."""
+    suspend: bool | None = None
+    """Whether it is suspended. A new one runs."""
+
+
+def _metric_call(function: Sequence[str], columns: Sequence[str]) -> Sql:
+    """Build `"DB"."S"."F" ON ("A", "B")`, which identifies a data metric on a view."""
+    listed = sql.join(map(sql.identifier, columns), ", ")
+    return sql.sql("{function} ON ({columns})", function=sql.identifier(*function), columns=listed)
+
+
+def _declared_call(metric: DataMetric) -> Sql:
+    return _metric_call(split_in_schema(metric.function), metric.columns)
+
+
+def _observed_call(row: Row) -> Sql:
+    function = [unquote(str(row[f"metric_{each}"])) for each in ("database_name", "schema_name", "name")]
+    return _metric_call(function, [str(each.get("name")) for each in orjson.loads(str(row["ref_arguments"] or "[]"))])
+
+
+class _DataMetricsCodec(Codec):
+    """Codec for the suspended flag of each data metric. Metrics are tracked separately, because others can add more."""
+
+    def canonical(self, value: Sequence[DataMetric]) -> dict[Sql, bool | None]:
+        return {_declared_call(each): each.suspend for each in value}
+
+    def read(self, raw: Any) -> dict[Sql, bool]:
+        return {_observed_call(row): str(row["schedule_status"]).startswith("SUSPENDED") for row in raw}
+
+    def parts(self, value: Sequence[DataMetric], /) -> Iterator[tuple[str, Any]]:
+        return ((_declared_call(each).text, each) for each in value)
+
+
+def _metric_action(verb: str, *clause: Sql) -> AlterAction:
+    return AlterAction(f"{verb} DATA METRIC FUNCTION", sql.join(clause), separate_statement=True)
+
+
+def _diff_metrics(spec: Any, current: Mapping[Sql, bool | None], tracked: Collection[str]) -> Iterator[ItemDiff]:
+    declared = _DataMetricsCodec().canonical(spec.data_metric_functions or ())
+    for call in current:
+        if call not in declared and f"dataMetricFunctions.{call}" in tracked:
+            yield ItemDiff(
+                f".{call}", None, call.text, actions=(_metric_action("DROP", call),), message="is no longer declared"
+            )
+    for call, suspend in declared.items():
+        set_state = _metric_action("MODIFY", call, sql.keywords("SUSPEND" if suspend else "RESUME"))
+        if call not in current:
+            added = (_metric_action("ADD", call), set_state) if suspend else (_metric_action("ADD", call),)
+            yield ItemDiff(f".{call}", call.text, None, actions=added, message="is missing")
+        elif suspend not in (None, current[call]):
+            desired, observed = ("suspended", "started") if suspend else ("started", "suspended")
+            yield ItemDiff(f".{call}", desired, observed, actions=(set_state,))
+
+
+def data_metric_functions_field() -> Any:
+    """Declare the dataMetricFunctions field."""
+    prop = Property(
+        codec=_DataMetricsCodec(),
+        observe=lambda observation: (observation.details or {}).get(_METRICS_DETAIL, UNKNOWN),
+        source="DATA_METRIC_FUNCTION_REFERENCES",
+        create=False,
+        diff=_diff_metrics,
+        details=(_METRICS_DETAIL,),
+    )
+    return Field(default=None, json_schema_extra=prop, min_length=1, max_length=100)

@@ -1,0 +1,57 @@
+"""The Sequence kind."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal
+
+from freehold.api.resource import Domain, Rule
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Choice
+from freehold.snowflake.model.fields import comment, custom, prop
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import KEEP, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+
+
+def _alter_ordering(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.sql("SET {order}", order=sql.keywords(desired))),) if desired else ()
+
+
+class SequenceSpec(InSchemaSpec):
+    """A counter that hands out numbers, each once, for example to a column's default."""
+
+    start: int | None = prop("START", create_only=True, recreate_when=lambda _old, _new: True)
+    """The first number. Acts at creation only: nothing tells it afterwards. By default 1."""
+    increment: int | None = prop("INCREMENT", show="interval", reset=set_to(1), separate_statement=True)
+    """From one number to the next. What was handed out already to running statements is used first."""
+    ordering: Literal["ORDER", "NOORDER"] | None = custom(
+        alter=_alter_ordering,
+        observe=column("ordered"),
+        source="show.ordered",
+        codec=Choice(quoted=False, spellings={"Y": "ORDER", "N": "NOORDER"}),
+        clause=sql.keywords,
+        reset=KEEP,
+        recreate_when=lambda old, new: old == "NOORDER" and new == "ORDER",
+    )
+    """Whether numbers grow in the order of time. No change leads from NOORDER to ORDER. By default the account's
+    parameter NOORDER_SEQUENCE_AS_DEFAULT decides."""
+    comment: str | None = comment(reset=set_to(""))
+    """A note for people."""
+
+
+SEQUENCE = Kind(
+    spec=SequenceSpec,
+    domain=Domain.SCHEMA,
+    object_type="SEQUENCE",
+    level=Scope.SCHEMA,
+    holds_data=True,
+    rules=(*IN_SCHEMA_RULES, Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")),
+    short_names=("seq",),
+    shown_in_pages=False,
+    unseen={"start": (lambda spec: 1 if spec.start is None else spec.start, 1)},
+    volatile=frozenset({"next_value"}),
+)

@@ -1,0 +1,297 @@
+"""The Table kind."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from typing import Annotated
+
+from pydantic import Field
+
+from freehold.api.common import Name
+from freehold.api.resource import Domain, Rule
+from freehold.base import sql
+from freehold.base.identifiers import split
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import (
+    AggregationPolicyUse,
+    PolicyUse,
+    RowAccessPolicyUse,
+    StorageLifecyclePolicyUse,
+)
+from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION
+from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _search_optimization
+from freehold.snowflake.kinds.tables._columns import TableColumn
+from freehold.snowflake.kinds.tables._constraints import Constraint
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.codecs import Codec, Collation
+from freehold.snowflake.model.fields import comment, custom, items, keyword, parameter, prop, tags, unsupported
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
+from freehold.snowflake.model.property import Change, ClausePosition, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
+
+
+class ClusteringKeyCodec(Codec):
+    """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
+
+    def canonical(self, value: Sequence[str]) -> str:
+        return " , ".join(" ".join(lexer.canonical_tokens(each)) for each in value)
+
+    def read(self, raw: object) -> str | None:
+        tokens = lexer.canonical_tokens(str(raw)) if raw else ()
+        expression_tokens = (
+            tokens[2:-1] if tokens[:2] == ("LINEAR", "(") else tokens[1:-1] if tokens[:1] == ("(",) else tokens
+        )
+        return " ".join(expression_tokens) or None
+
+
+def _cluster_by_clause(expressions: Sequence[str]) -> Sql:
+    return sql.sql("CLUSTER BY ({all})", all=sql.join(map(lexer.to_sql, expressions), ", "))
+
+
+def _alter_clustering(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
+    if desired:
+        return (target.alter(_cluster_by_clause(desired)),)
+    return (target.alter(sql.keywords("DROP CLUSTERING KEY")),) if observed is not None else ()
+
+
+def _observe_transient(observation: Observation) -> object:
+    kind = observation.row.get("kind")
+    return UNKNOWN if kind is None else kind == "TRANSIENT"
+
+
+_DROPPED_COLUMNS_CODEC = _columns.DroppedColumns()
+
+_column_items = partial(
+    items,
+    codec=_columns.ColumnsCodec(),
+    observe=_columns.observe_columns,
+    source="describe",
+    details=(_columns.DETAIL,),
+)
+
+
+class TableSpec(InSchemaSpec):
+    """A table, which is only ever added to: columns and data go when the manifest says so by name."""
+
+    transient: bool | None = keyword(
+        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=_observe_transient, source="show.kind"
+    )
+    """Without Fail-safe, and with at most one day of Time Travel."""
+    columns: list[TableColumn] = _column_items(
+        TableColumn, diff=_column_diff.diff_columns, clause=_columns.column_definitions, min_length=1, max_length=2000
+    )
+    """The columns, in the order of their creation; further ones come last. They are added, widened, renamed by
+    previousName and noted on, but a column is dropped only when droppedColumns lists it as well."""
+    constraints: list[Constraint] | None = items(
+        Constraint,
+        diff=_constraints.diff_constraints,
+        codec=_constraints.ConstraintsCodec(),
+        observe=_constraints.observe_constraints,
+        source="show.primary_keys, show.unique_keys, show.imported_keys",
+        details=tuple(_constraints.KEY_QUERIES),
+        clause=_constraints.definitions,
+        change=Change.RECREATE,
+        default=None,
+        min_length=1,
+        max_length=100,
+    )
+    """Keys and conditions, which are made with the table."""
+    cluster_by: list[Annotated[str, Field(min_length=1, max_length=4096)]] | None = custom(
+        alter=_alter_clustering,
+        observe=column("cluster_by"),
+        source="show.cluster_by",
+        codec=ClusteringKeyCodec(),
+        clause=_cluster_by_clause,
+        check=lexer.check_expression,
+        min_length=1,
+        max_length=50,
+    )
+    """The clustering key: columns or expressions."""
+    enable_schema_evolution: bool | None = prop("ENABLE_SCHEMA_EVOLUTION", show="enable_schema_evolution")
+    """Whether loads may add columns and take NOT NULL away. Columns that they added are left alone."""
+    data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90)
+    """Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient tables."""
+    max_data_extension_time_in_days: int | None = parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90)
+    """Days by which retention may be extended so that streams don't become stale."""
+    change_tracking: bool | None = prop("CHANGE_TRACKING", show="change_tracking")
+    """Whether changes are kept for streams, which turn it on by themselves."""
+    default_ddl_collation: str | None = parameter(
+        "DEFAULT_DDL_COLLATION",
+        codec=Collation(),
+        check=datatypes.check_collation,
+        alias="defaultDDLCollation",
+        max_length=256,
+    )
+    """Collation of columns to come. An empty text pins "no collation" against an inherited one."""
+    row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
+    """The row access policy that says who sees which rows."""
+    aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
+    """The aggregation policy that says how rows must be grouped."""
+    join_policy: PolicyUse | None = column_policies.JOIN.field()
+    """The join policy that says when the table must be joined."""
+    storage_lifecycle_policy: StorageLifecyclePolicyUse | None = column_policies.STORAGE_LIFECYCLE.field()
+    """The storage lifecycle policy that archives or expires rows."""
+    search_optimization: list[Annotated[str, Field(min_length=1, max_length=1024)]] | None = custom(
+        alter=_search_optimization.alter,
+        observe=_search_optimization.observe,
+        source="describe search optimization",
+        codec=_search_optimization.SearchTargetsCodec(),
+        details=(_search_optimization.DETAIL,),
+        check=_search_optimization.check,
+        max_length=1000,
+    )
+    """Searches to speed up, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column. Empty means the whole table."""
+    copy_grants: bool | None = unsupported("a table is never replaced, so that its grants stay: leave it out")
+    """Keep privileges when the table is replaced."""
+    comment: str | None = comment()
+    """A note for people."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+    dropped_columns: list[Name] | None = _column_items(
+        str,
+        diff=_column_diff.diff_dropped_columns,
+        codec=_DROPPED_COLUMNS_CODEC,
+        default=None,
+        min_length=1,
+        max_length=2000,
+    )
+    """Columns that may be dropped, with all data in them, once columns doesn't list them any more."""
+
+
+def _validate(spec: TableSpec) -> tuple[str, ...]:
+    return (*_column_errors(spec), *_type_errors(spec), *_constraint_errors(spec))
+
+
+def _column_errors(spec: TableSpec) -> Iterator[str]:
+    names = {each.name for each in spec.columns}
+    previous = Counter(each.previous_name for each in spec.columns if each.previous_name)
+    for index, each in enumerate(spec.columns):
+        path = f"spec.columns[{index}]"
+        if each.previous_name and (each.previous_name in names or previous[each.previous_name] > 1):
+            yield f"{path}.previousName: {each.previous_name} is another column's name, too"
+
+    yield from column_policies.masking_errors(spec.columns)
+
+
+def _type_errors(spec: TableSpec) -> Iterator[str]:
+    for path, each, data_type in _parsed_types(spec):
+        is_integer = data_type.base == "NUMBER" and data_type.arguments[1:] == (0,)
+        if each.identity and data_type.known and not is_integer:
+            yield f"{path}.identity: only whole numbers are counted, not {data_type}"
+        if each.collate is not None and data_type.known and data_type.base != "VARCHAR":
+            yield f"{path}.collate: only texts have a collation, not {data_type}"
+
+
+def _parsed_types(spec: TableSpec) -> Iterator[tuple[str, TableColumn, DataType]]:
+    """Yield the field path, column and parsed type of each column. Invalid types are reported by the field check."""
+    for index, each in enumerate(spec.columns):
+        with suppress(InvalidDataType):
+            yield f"spec.columns[{index}]", each, datatypes.parse(each.type)
+
+
+def _warnings(spec: TableSpec) -> tuple[str, ...]:
+    unknown = [(path, data_type) for path, _, data_type in _parsed_types(spec) if not data_type.known]
+    return tuple(
+        f"{path}.type: {data_type} is no data type that this release knows: see whether it is misspelt"
+        for path, data_type in unknown
+    )
+
+
+def _constraint_errors(spec: TableSpec) -> Iterator[str]:
+    """Yield errors for keys and policies that name an undeclared column, and for keys that list a column twice."""
+    names = {each.name for each in spec.columns}
+    column_lists: dict[str, Sequence[str]] = {
+        f"constraints[{index}].columns": each.columns or () for index, each in enumerate(spec.constraints or ())
+    }
+    yield from _constraints.duplicate_column_errors(column_lists)
+    yield from _constraints.duplicate_column_errors(
+        {
+            f"constraints[{index}].foreignKey.columns": each.foreign_key.columns
+            for index, each in enumerate(spec.constraints or ())
+            if each.foreign_key
+        }
+    )
+    if spec.row_access_policy:
+        column_lists["rowAccessPolicy.columns"] = spec.row_access_policy.columns
+    if spec.storage_lifecycle_policy:
+        column_lists["storageLifecyclePolicy.columns"] = spec.storage_lifecycle_policy.columns
+    if spec.aggregation_policy:
+        column_lists["aggregationPolicy.entityKey"] = spec.aggregation_policy.entity_key or ()
+    for path, listed in column_lists.items():
+        if missing := [each for each in listed if each not in names]:
+            yield f"spec.{path}: spec.columns has no {', '.join(missing)}"
+
+
+_SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
+    "is_external": "an external",
+    "is_event": "an event",
+    "is_hybrid": "a hybrid",
+    "is_iceberg": "an Iceberg",
+    "is_dynamic": "a dynamic",
+}
+"""SHOW TABLES columns that flag special table types, with their wording in messages."""
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    for flag, description in _SPECIAL_TABLE_FLAGS.items():
+        if observation.row.get(flag) == "Y":
+            return f"it is no ordinary table but {description} one"
+    return None
+
+
+def _is_from_another_table(row: Row) -> bool:
+    parts = ("database", "schema", "table")
+    return any(row[f"pk_{part}_name"] != row[f"fk_{part}_name"] for part in parts)
+
+
+TABLE = Kind(
+    spec=TableSpec,
+    domain=Domain.SCHEMA,
+    object_type="TABLE",
+    level=Scope.SCHEMA,
+    holds_data=True,
+    history=True,
+    short_names=("tbl",),
+    parameters=True,
+    rules=(
+        *IN_SCHEMA_RULES,
+        TRANSIENT_RETENTION,
+        Rule(
+            f"!has(self.constraints) || self.constraints.filter(c, c.type == '{_constraints.PRIMARY}').size() <= 1",
+            "a table has at most one primary key",
+            "constraints",
+        ),
+    ),
+    volatile=frozenset(
+        {"rows", "bytes", "automatic_clustering", "search_optimization_progress", "search_optimization_bytes"}
+    ),
+    details={
+        _columns.DETAIL: _columns.columns_query,
+        column_policies.DETAIL: column_policies.references_query,
+        _search_optimization.DETAIL: _search_optimization.describe,
+        **{name: partial(_constraints.show_keys, tokens) for name, tokens in _constraints.KEY_QUERIES.items()},
+    },
+    content=(
+        DropBlocker(
+            partial(_constraints.show_keys, "EXPORTED KEYS"),
+            is_blocking=_is_from_another_table,
+            name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
+            remedy="its DROP would take it along, so drop it first",
+            # RESTRICT protects foreign keys in tables that the role cannot see.
+            complete=True,
+        ),
+    ),
+    needs={"Sequence": lambda spec: [split(each.sequence) for each in spec.columns if each.sequence]},
+    restricts=True,
+    adoptable=_adoption_blocker,
+    faults=_validate,
+    advice=_warnings,
+)

@@ -1,0 +1,341 @@
+"""The TableConstraint kind: a primary, unique or foreign key."""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Literal
+
+import orjson
+from pydantic import ConfigDict, Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import Domain, Rule, exactly_one, with_cel_rules
+from freehold.base import sql
+from freehold.base.identifiers import split, split_in_schema
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.tables._constraints import duplicate_column_errors
+from freehold.snowflake.model.codecs import Codec, Comment
+from freehold.snowflake.model.fields import attribute, checked, diffed, object_name, prop, qualified_name, ref
+from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.model.property import KEEP, ItemDiff
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+
+_MAX_COLUMNS = 100
+_SHOW_KEYWORDS: Mapping[str, str] = {
+    "PRIMARY KEY": "PRIMARY KEYS",
+    "UNIQUE": "UNIQUE KEYS",
+    "FOREIGN KEY": "IMPORTED KEYS",
+}
+_NO_ACTION = "NO ACTION"
+
+ReferentialAction = Literal["CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION"]
+
+
+class ForeignKeyProperties(Model):
+    """What a foreign key refers to."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(exactly_one("referencesTableName", "referencesTableRef"))
+    )
+
+    references_table_name: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    references_table_ref: Reference | None = ref("Table", resolves_to="references_table_name", qualified=True)
+    """The Table, in place of its name."""
+    references_columns: list[Name] = Field(min_length=1, max_length=_MAX_COLUMNS)
+    """The columns of a primary or unique key there, in its order."""
+    match: Literal["FULL", "PARTIAL", "SIMPLE"] | None = None
+    """What rows with NULL match, for other tools: Snowflake doesn't enforce it, and doesn't show it."""
+    on_update: ReferentialAction | None = None
+    """What becomes of rows whose key there changes. By default NO ACTION."""
+    on_delete: ReferentialAction | None = None
+    """What becomes of rows whose key there is deleted. By default NO ACTION."""
+
+
+class ConstraintProperties(Model):
+    """Extended constraint properties. Standard tables enforce none of them."""
+
+    enforced: bool | None = None
+    """Whether rows must fulfil it. Only false can be had."""
+    deferrable: bool | None = None
+    """Whether it could be checked at the end of a transaction. Only foreign keys show it."""
+    initially: Literal["DEFERRED", "IMMEDIATE"] | None = None
+    """When it would be checked."""
+    enable: bool | None = None
+    """Whether it is enabled, for other tools. Only false can be had."""
+    validate_: bool | None = Field(default=None, alias="validate")
+    """Whether rows that are there are checked. Only false can be had."""
+    rely: bool | None = attribute()
+    """Whether the optimizer may rely on it. Wrong data then give wrong results."""
+
+
+@dataclass(frozen=True, slots=True)
+class _ForeignKeyTarget:
+    """The canonical form of a foreign key's target and referential actions."""
+
+    table: tuple[str, ...]
+    columns: tuple[str, ...]
+    on_update: str = _NO_ACTION
+    on_delete: str = _NO_ACTION
+
+
+class _KeyColumnsCodec(Codec):
+    """Codec for the ordered key columns, which `_merge_rows` stores as a JSON list."""
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(value)
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return tuple(orjson.loads(str(raw)))
+
+
+class _ForeignKeyCodec(Codec):
+    def canonical(self, value: Any) -> _ForeignKeyTarget:
+        table = split(value.references_table_name) if value.references_table_name else ()
+        rules = (value.on_update or _NO_ACTION, value.on_delete or _NO_ACTION)
+        return _ForeignKeyTarget(table, tuple(value.references_columns), *rules)
+
+    def serialize(self, canonical: _ForeignKeyTarget, /) -> object:
+        return [canonical.table, canonical.columns, canonical.on_update, canonical.on_delete]
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _observe_foreign_key(observation: Observation) -> object:
+    row = observation.row
+    if "pk_table_name" not in row:
+        return None
+    table = tuple(str(row[f"pk_{part}_name"]) for part in ("database", "schema", "table"))
+    return _ForeignKeyTarget(
+        table, _KeyColumnsCodec().read(row["referenced"]), str(row["update_rule"]), str(row["delete_rule"])
+    )
+
+
+def _observe_rely(observation: Observation) -> object:
+    return str(observation.row.get("rely")).lower() == "true"
+
+
+class _PropertiesCodec(Codec):
+    """Codec for constraint properties. Only `rely` is compared."""
+
+    def canonical(self, value: Any) -> Any:
+        return value.rely if isinstance(value, ConstraintProperties) else None
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _diff_properties(spec: Any, observed: bool | None, tracked: Collection[str]) -> Iterator[ItemDiff]:
+    desired = spec.properties.rely if spec.properties else None
+    reset = desired is None and "properties.rely" in tracked and observed
+    if observed is not None and (reset or (desired is not None and desired != observed)):
+        yield ItemDiff(".rely", desired, observed)
+
+
+class TableConstraintSpec(SnowflakeSpec):
+    """A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another way to the
+    same: use one of the two."""
+
+    name: Name = object_name()
+    """Its name as it is stored; the table has one name space for all of them."""
+    type: Literal["PRIMARY KEY", "UNIQUE", "FOREIGN KEY"] = object_name()
+    """What it is."""
+    table_name: str | None = qualified_name(split_in_schema)
+    """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
+    """The Table, in place of its name."""
+    columns: list[Name] = prop(
+        "COLUMNS",
+        show="columns",
+        codec=_KeyColumnsCodec(),
+        reset=KEEP,
+        recreate_when=operator.ne,
+        required=True,
+        min_length=1,
+        max_length=_MAX_COLUMNS,
+    )
+    """Its columns in their order. Those of a primary key become NOT NULL, and stay so."""
+    foreign_key_properties: ForeignKeyProperties | None = prop(
+        "REFERENCES", observe=_observe_foreign_key, codec=_ForeignKeyCodec(), reset=KEEP, recreate_when=operator.ne
+    )
+    """What a FOREIGN KEY refers to."""
+    properties: ConstraintProperties | None = diffed(
+        _diff_properties, codec=_PropertiesCodec(), observe=_observe_rely, source="show.rely"
+    )
+    """What else is said of it."""
+    comment: str | None = prop(
+        "COMMENT", show="comment", codec=Comment(), reset=KEEP, recreate_when=operator.ne, max_length=10_000
+    )
+    """A note for people, given when it is made."""
+
+
+def _bindings(spec: TableConstraintSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    table = yield from resolve_field(spec, "table_name", namespace, kinds)
+    return (bindings.constraint(spec.type, spec.name, bindings.object_part("TABLE", *table)),)
+
+
+def _list_query(binding: Binding) -> ListQuery:
+    constraint = bindings.parse_constraint(binding)
+    keyword = sql.keywords(_SHOW_KEYWORDS[constraint.type])
+    query = sql.sql("SHOW {words} IN TABLE {table}", words=keyword, table=sql.name_sql(constraint.table))
+    return ListQuery(query, _name_column(binding), (constraint.name,))
+
+
+def _name_column(binding: Binding) -> str:
+    return "fk_name" if bindings.parse_constraint(binding).type == "FOREIGN KEY" else "constraint_name"
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    return row[_name_column(binding)] == bindings.parse_constraint(binding).name
+
+
+def _merge_rows(rows: Sequence[Row]) -> Row:
+    """Merge the rows of a constraint, of which SHOW returns one per column."""
+    ordered = sorted(rows, key=lambda row: int(str(row["key_sequence"])))
+
+    def json_list(name: str) -> str:
+        return orjson.dumps([row[name] for row in ordered]).decode()
+
+    first = ordered[0]
+    if "fk_name" in first:
+        return {**first, "columns": json_list("fk_column_name"), "referenced": json_list("pk_column_name")}
+    return {**first, "columns": json_list("column_name")}
+
+
+def _alter(binding: Binding, clause: Sql) -> Sql:
+    table = sql.name_sql(bindings.parse_constraint(binding).table)
+    return sql.sql("ALTER TABLE {table} {clause}", table=table, clause=clause)
+
+
+def _constraint_clause(binding: Binding) -> Sql:
+    return sql.sql("CONSTRAINT {name}", name=sql.identifier(bindings.parse_constraint(binding).name))
+
+
+def _add(binding: Binding, spec: Any) -> Sql:
+    parts = [
+        sql.keywords("ADD"),
+        _constraint_clause(binding),
+        sql.keywords(bindings.parse_constraint(binding).type),
+        _column_list(spec.columns),
+    ]
+    if target := spec.foreign_key_properties:
+        table = sql.identifier(*split(target.references_table_name))
+        parts += [sql.sql("REFERENCES {table}", table=table), _column_list(target.references_columns)]
+        options = (("MATCH", target.match), ("ON UPDATE", target.on_update), ("ON DELETE", target.on_delete))
+        parts += [sql.keywords(f"{word} {value}") for word, value in options if value]
+    if spec.properties:
+        parts += [sql.keywords(each) for each in _property_keywords(spec.properties)]
+    if spec.comment:
+        parts.append(sql.sql("COMMENT {text}", text=sql.literal(spec.comment)))
+    return _alter(binding, sql.join(parts))
+
+
+def _column_list(columns: Sequence[str]) -> Sql:
+    return sql.sql("({all})", all=sql.join(map(sql.identifier, columns), ", "))
+
+
+def _property_keywords(properties: ConstraintProperties) -> Iterator[str]:
+    """Yield the SQL keywords for the properties that are set."""
+    initially = {"DEFERRED": True, "IMMEDIATE": False}.get(properties.initially or "")
+    for value, on, off in (
+        (properties.enforced, "ENFORCED", "NOT ENFORCED"),
+        (properties.deferrable, "DEFERRABLE", "NOT DEFERRABLE"),
+        (initially, "INITIALLY DEFERRED", "INITIALLY IMMEDIATE"),
+        (properties.enable, "ENABLE", "DISABLE"),
+        (properties.validate_, "VALIDATE", "NOVALIDATE"),
+    ):
+        if value is not None:
+            yield on if value else off
+    if properties.rely is not None:
+        yield _rely_keyword(properties.rely)
+
+
+def _rely_keyword(value: bool | None) -> str:
+    return "RELY" if value else "NORELY"
+
+
+def _alter_rely(binding: Binding, spec: Any) -> Sql:
+    keyword = sql.keywords(_rely_keyword(spec.properties.rely if spec.properties else None))
+    return _alter(binding, sql.sql("ALTER {constraint} {words}", constraint=_constraint_clause(binding), words=keyword))
+
+
+def _drop(binding: Binding, force: bool) -> Sql:
+    mode = sql.keywords("CASCADE" if force else "RESTRICT")
+    return _alter(binding, sql.sql("DROP {constraint} {how}", constraint=_constraint_clause(binding), how=mode))
+
+
+def _validate(spec: TableConstraintSpec) -> Iterator[str]:
+    foreign = spec.foreign_key_properties
+    yield from duplicate_column_errors(
+        {
+            "columns": spec.columns,
+            "foreignKeyProperties.referencesColumns": foreign.references_columns if foreign else None,
+        }
+    )
+    properties = spec.properties or ConstraintProperties()
+    for name, value in (
+        ("enforced", properties.enforced),
+        ("enable", properties.enable),
+        ("validate", properties.validate_),
+    ):
+        if value:
+            yield (
+                f"spec.properties.{name}: Snowflake leaves out, without a word, a constraint of a standard table that "
+                "asks for this: remove it, or set it to false"
+            )
+
+
+def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
+    if spec.properties and spec.properties.rely:
+        yield "rows that break a constraint with RELY give wrong results: Snowflake doesn't check them"
+
+
+TABLE_CONSTRAINT = Kind(
+    spec=TableConstraintSpec,
+    domain=Domain.SCHEMA,
+    object_type="TABLE CONSTRAINT",
+    level=Scope.ACCOUNT,
+    holds_data=False,
+    short_names=("tc",),
+    slots=_bindings,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
+        fill=_add,
+        empty=_drop,
+        value=("columns", "foreign_key_properties"),
+        refill=_alter_rely,
+        merge=_merge_rows,
+    ),
+    rules=(
+        exactly_one("tableName", "tableRef"),
+        Rule(
+            "has(self.foreignKeyProperties) == (self.type == 'FOREIGN KEY')",
+            "foreignKeyProperties goes with type FOREIGN KEY",
+            "foreignKeyProperties",
+        ),
+        Rule(
+            "!has(self.foreignKeyProperties) || "
+            "size(self.foreignKeyProperties.referencesColumns) == size(self.columns)",
+            "a foreign key has as many columns as the key that it refers to",
+            "foreignKeyProperties",
+        ),
+    ),
+    unseen={
+        "foreignKeyProperties.match": (lambda spec: getattr(spec.foreign_key_properties, "match", None), "FULL"),
+        "properties.deferrable": (lambda spec: getattr(spec.properties, "deferrable", None), True),
+        "properties.initially": (lambda spec: getattr(spec.properties, "initially", None), "DEFERRED"),
+    },
+    foundation=lambda _target, spec: ("Table", split(spec.table_name)),
+    unfit={"is_hybrid": "a hybrid table, whose keys are enforced and come with its CREATE"},
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
+)

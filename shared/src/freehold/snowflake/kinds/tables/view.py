@@ -1,0 +1,176 @@
+"""The View kind."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import pairwise
+
+from freehold.api.resource import Domain, only_when
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, PolicyUse, RowAccessPolicyUse
+from freehold.snowflake.kinds.tables import _view_columns
+from freehold.snowflake.kinds.tables._columns import DETAIL, observe_columns
+from freehold.snowflake.kinds.tables._view_columns import ViewColumn
+from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.codecs import Boolean
+from freehold.snowflake.model.fields import clause, comment, custom, items, prop, tags, unsupported
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, column
+from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql import lexer
+
+_BROKEN_VIEW_ERRORS = frozenset({2037, 2057})
+"""Errors from DESCRIBE, which compiles the view, when a source object is missing or its columns have changed."""
+_RECURSIVE = re.compile(r"\s*CREATE\s+(?:\w+\s+){0,4}RECURSIVE\s+VIEW\b")
+
+
+def _secure_clause(value: bool) -> Sql | None:
+    return sql.keywords("SECURE") if value else None
+
+
+def _recursive_clause(value: bool) -> Sql | None:
+    return sql.keywords("RECURSIVE") if value else None
+
+
+def _observe_recursive(observation: Observation) -> object:
+    """Observe RECURSIVE in the CREATE statement that SHOW prints.
+
+    The result is UNKNOWN if the keyword appears only later, where it may come from the query or from Snowflake's
+    rewriting.
+    """
+    text = str(observation.row.get("text") or "").upper()
+    if _RECURSIVE.match(text):
+        return True
+    return UNKNOWN if not text or "RECURSIVE" in text else False
+
+
+def _alter_secure(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.keywords("SET SECURE" if desired else "UNSET SECURE")),)
+
+
+class ViewSpec(InSchemaSpec):
+    """A query under a name."""
+
+    secure: bool | None = custom(
+        alter=_alter_secure,
+        observe=column("is_secure"),
+        source="show.is_secure",
+        clause=_secure_clause,
+        codec=Boolean(),
+        position=ClausePosition.BEFORE_TYPE,
+    )
+    """Whether its query is shown to its owner alone, and nothing of what it filters out can be guessed."""
+    recursive: bool | None = clause(
+        "RECURSIVE",
+        render=_recursive_clause,
+        observe=_observe_recursive,
+        source="show.text",
+        change=Change.RECREATE,
+        server_default=False,
+        position=ClausePosition.BEFORE_TYPE,
+    )
+    """Whether its query refers to the view itself. It then needs columns."""
+    columns: list[ViewColumn] | None = items(
+        ViewColumn,
+        diff=_view_columns.diff_view_columns,
+        codec=_view_columns.ViewColumnsCodec(),
+        observe=observe_columns,
+        source="describe",
+        details=(DETAIL,),
+        clause=_view_columns.definitions,
+        create_or_alter_clause=partial(_view_columns.definitions, with_policies=False),
+        server_default=(),
+        default=None,
+        min_length=1,
+        max_length=2000,
+    )
+    """Names of its columns, as many as the query has. By default they are named as in the query."""
+    change_tracking: bool | None = prop(
+        "CHANGE_TRACKING", show="change_tracking", reset=set_to(False), separate_statement=True
+    )
+    """Whether changes are kept for streams, here and in the tables that it reads. The first stream turns it on by
+    itself."""
+    comment: str | None = comment()
+    """A note for people."""
+    row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
+    """The row access policy that says who sees which rows."""
+    aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
+    """The aggregation policy that says how rows must be grouped."""
+    join_policy: PolicyUse | None = column_policies.JOIN.field()
+    """The join policy that says when the view must be joined."""
+    statement: str = composite_fields.sql_fragment(
+        "AS",
+        check=lexer.check_query,
+        observe=composite_fields.ddl_body("text"),
+        source="show.text",
+        # DESCRIBE reveals conditions that prevent changing the query.
+        details=(DETAIL,),
+        change=Change.CREATE_OR_ALTER,
+        required=True,
+    )
+    """The query. Names that aren't qualified are looked for in the schema of the view. Another one takes its place by
+    CREATE OR ALTER, which keeps privileges, policies and tags."""
+    copy_grants: bool | None = unsupported("a view is never replaced, so that its grants stay: leave it out")
+    """Keep privileges when the view is replaced."""
+    data_metric_schedule: str | None = _view_columns.data_metric_schedule_field()
+    """When data metric functions run: 5, 15, 30, 60, 720 or 1440 MINUTE, or USING CRON 0 8 * * * UTC."""
+    data_metric_functions: list[_view_columns.DataMetric] | None = _view_columns.data_metric_functions_field()
+    """Data metric functions that measure it; those that others have added stay. They take Enterprise Edition, EXECUTE
+    DATA METRIC FUNCTION on the account, and a warehouse for the session."""
+    tags: dict[str, str] | None = tags()
+    """Tag values by tag name."""
+
+
+def _validate(spec: ViewSpec) -> tuple[str, ...]:
+    return tuple(column_policies.masking_errors(spec.columns or ()))
+
+
+def _warnings(spec: ViewSpec) -> tuple[str, ...]:
+    return tuple(_select_star_warnings(spec.statement))
+
+
+def _select_star_warnings(query: str) -> Iterator[str]:
+    if ("SELECT", "*") in pairwise(lexer.canonical_tokens(query)):
+        yield (
+            "spec.statement selects *: these are the columns of now, and the view stops working when a table gets "
+            "another one. Name the columns"
+        )
+
+
+def _adoption_blocker(observation: Observation) -> str | None:
+    return "it is a materialized view" if observation.row.get("is_materialized") == "true" else None
+
+
+VIEW = Kind(
+    spec=ViewSpec,
+    domain=Domain.SCHEMA,
+    object_type="VIEW",
+    level=Scope.SCHEMA,
+    holds_data=False,
+    namespace_class="TABLE",
+    create_or_alter=True,
+    rules=(
+        *IN_SCHEMA_RULES,
+        only_when(("recursive",), "has(self.columns)", "a recursive view needs columns"),
+        only_when(("dataMetricFunctions",), "has(self.dataMetricSchedule)", "set dataMetricSchedule, too"),
+    ),
+    privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
+    # The spec already contains the query.
+    volatile=frozenset({"text"}),
+    details={
+        DETAIL: Target.describe,
+        column_policies.DETAIL: column_policies.references_query,
+        **_view_columns.DATA_METRIC_QUERIES,
+    },
+    adoptable=_adoption_blocker,
+    broken_by=_BROKEN_VIEW_ERRORS,
+    ailment=lambda observation: observation.broken or None,
+    faults=_validate,
+    advice=_warnings,
+)

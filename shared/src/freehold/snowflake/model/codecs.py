@@ -1,0 +1,179 @@
+"""Codecs that render spec values as SQL, parse observed values, and compare the two."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from freehold.base import schedules, sql
+from freehold.base.identifiers import unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.model.observation import UNKNOWN
+from freehold.snowflake.sql import datatypes
+from freehold.snowflake.sql.datatypes import DataType
+
+
+class Codec:
+    """Base codec: a string that is rendered as a literal and compared exactly."""
+
+    def render(self, value: Any) -> Sql:
+        """Render the value as SQL."""
+        return sql.literal(str(value))
+
+    def canonical(self, value: Any) -> Any:
+        """Normalize a spec value for comparison."""
+        return value
+
+    def read(self, raw: object) -> Any:
+        """Normalize a value returned by Snowflake. Return None if it is unset and UNKNOWN if it is not reported."""
+        return None if raw is None else self.canonical(str(raw))
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        """Return True if the observed value satisfies the desired value. Both are canonical."""
+        return bool(desired == observed)
+
+    def relevant_part(self, _desired: Any, observed: Any, /) -> Any:
+        """Return the part of the observed value that is relevant to the desired one, which is None for a reset."""
+        return observed
+
+    def tracking_key(self, canonical: Any, /) -> str:
+        """Return the key under which a value of a shared field is tracked."""
+        return str(canonical)
+
+    def serialize(self, canonical: Any, /) -> object:
+        """Return a canonical value as JSON data, for hashes that are stored."""
+        return canonical
+
+    def parts(self, _value: Any, /) -> Iterable[tuple[str, Any]]:
+        """Return (name, value) for each nested value that is set and is reset individually when removed."""
+        return ()
+
+
+class Collation(Codec):
+    """A case-insensitive collation specification."""
+
+    def canonical(self, value: Any) -> str:
+        return str(value).lower()
+
+
+class StringSet(Codec):
+    """A set of strings, rendered as a list of literals and returned by Snowflake comma-separated."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.sql("({all})", all=sql.join(map(sql.literal, value), ", "))
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(sorted(set(value)))
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return self.canonical([each.strip() for each in str(raw or "").split(",") if each.strip()])
+
+
+class Comment(Codec):
+    """A string for which empty, NULL and unset are equivalent. `absent` is Snowflake's placeholder for them."""
+
+    def __init__(self, *, absent: str = "") -> None:
+        self._absent = absent
+
+    def read(self, raw: object) -> str:
+        return str(raw) if raw and raw != self._absent else ""
+
+
+class DataTypeCodec(Codec):
+    """A data type in any spelling. Omitted arguments take the account's defaults."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.keywords(datatypes.parse(str(value)).ddl)
+
+    def canonical(self, value: Any) -> DataType:
+        return datatypes.parse_observed(str(value))
+
+    def matches(self, desired: DataType, observed: DataType) -> bool:
+        return datatypes.matches(desired, observed)
+
+
+class Identifier(Codec):
+    """The name of another object, returned with or without quotes. `absent` is the column's placeholder for unset."""
+
+    def __init__(self, *, absent: str = "") -> None:
+        self._absent = absent
+
+    def render(self, value: Any) -> Sql:
+        return sql.identifier(str(value))
+
+    def read(self, raw: object) -> Any:
+        if raw is None or raw in ("", self._absent):
+            return None
+        return unquote(str(raw))
+
+
+class IdentifierLiteral(Identifier):
+    """The name of another object inside a string literal, which Snowflake parses as an identifier."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.literal(sql.identifier(str(value)).text)
+
+
+class Number(Codec):
+    """An integer, returned as a number or a string. `absent` is the meaning of a missing value."""
+
+    def __init__(self, *, absent: int | None = None) -> None:
+        self._absent = absent
+
+    def render(self, value: Any) -> Sql:
+        return sql.number(int(value))
+
+    def read(self, raw: object) -> Any:
+        if raw is None or raw == "":
+            return UNKNOWN if self._absent is None else self._absent
+        return int(str(raw))
+
+
+class Boolean(Codec):
+    """A boolean, returned as a case-insensitive string."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.boolean(bool(value))
+
+    def read(self, raw: object) -> Any:
+        if raw is None or raw == "":
+            return UNKNOWN
+        return raw if isinstance(raw, bool) else str(raw).lower() in ("true", "y", "yes", "1", "on")
+
+
+@dataclass(frozen=True)
+class Choice(Codec):
+    """A case-insensitive enumerated value.
+
+    Attributes:
+        quoted: Render as a string literal instead of a bare keyword.
+        spellings: Maps uppercase synonyms to the canonical value.
+        case: Maps the uppercase form to the canonical value, for values that Snowflake writes in mixed case.
+    """
+
+    quoted: bool = True
+    spellings: Mapping[str, str] = field(default_factory=dict)
+    case: Mapping[str, str] = field(default_factory=dict)
+
+    def canonical(self, value: Any) -> Any:
+        upper = str(value).upper()
+        upper = self.spellings.get(upper, upper)
+        return self.case.get(upper, upper)
+
+    def render(self, value: Any) -> Sql:
+        word = str(self.canonical(value))
+        return sql.literal(word) if self.quoted else sql.keywords(word)
+
+    def read(self, raw: object) -> Any:
+        return UNKNOWN if raw is None or raw == "" else self.canonical(str(raw))
+
+
+class ScheduleCodec(Codec):
+    """An interval or a cron expression in any equivalent spelling."""
+
+    def matches(self, desired: Any, observed: Any) -> bool:
+        try:
+            return observed is not None and schedules.parse_schedule(desired) == schedules.parse_schedule(observed)
+        except schedules.InvalidSchedule:
+            return bool(desired == observed)

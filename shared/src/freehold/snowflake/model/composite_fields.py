@@ -1,0 +1,363 @@
+"""Field constructors and codecs for property groups, parameter maps and embedded SQL.
+
+A property group nests properties in parentheses: `DIRECTORY = (ENABLE = TRUE AUTO_REFRESH = FALSE)`.
+
+A parameter map sets the listed parameters on the object and leaves all others unmanaged. An inherited value reads as
+None, so a listed parameter is always set on the object itself.
+
+Embedded SQL (a view query, policy body or task statement) is sent as written and compared by its tokens. The comparison
+ignores whitespace, comments, unnecessary quotes, keyword case and a trailing semicolon. Strings and quoted identifiers
+must match exactly.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import Any, ClassVar
+
+from pydantic import Field
+
+from freehold.api.model import Model
+from freehold.api.resource import Rule
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Number
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Unknown, object_level_parameter
+from freehold.snowflake.model.property import (
+    KEEP,
+    UNSET,
+    Change,
+    ClausePosition,
+    Property,
+    SpecField,
+    Target,
+    spec_fields,
+)
+from freehold.snowflake.sql import lexer
+
+
+class PropertyGroup(Codec):
+    """Codec for a parenthesized group of properties.
+
+    Canonical values are mappings keyed by SQL keyword. Only properties that the spec sets are compared. The model's
+    fields are declared like those of a spec.
+    """
+
+    def __init__(self, model: type[Model]) -> None:
+        self._fields = {each.property.sql: each for each in spec_fields(model) if each.property.sql}
+
+    def canonical(self, value: Any) -> Mapping[str, Any]:
+        return {field.property.sql: field.property.codec.canonical(part) for field, part in self._set_fields(value)}
+
+    def render(self, value: Any) -> Sql:
+        """Render the parenthesized list from a spec value or a canonical value."""
+        values = (
+            value if isinstance(value, Mapping) else {each.property.sql: part for each, part in self._set_fields(value)}
+        )
+        assignments = (self._fields[keyword].property.assignment(part) for keyword, part in values.items())
+        return sql.sql("({all})", all=sql.join(assignments))
+
+    def read(self, raw: object) -> object:
+        return raw
+
+    def matches(self, desired: Mapping[str, Any], observed: Mapping[str, object] | None) -> bool:
+        return observed is not None and next(self._diff(desired, observed), None) is None
+
+    def relevant_part(self, desired: Any, observed: Any, /) -> Any:
+        return observed and {key: observed[key] for key in desired or observed if key in observed}
+
+    def parts(self, value: Any, /) -> Iterable[tuple[str, Any]]:
+        return ((each.name, part) for each, part in self._set_fields(value) if not each.property.create_only)
+
+    def requires_recreate(self, old: Any, new: Any) -> bool:
+        """Return True if ALTER cannot change `old` to `new`.
+
+        Args:
+            old: Observed or canonical value.
+            new: Canonical value, or None for a reset.
+        """
+        current = self.canonical(old) if isinstance(old, Model) else old or {}
+        desired = self.canonical(new) if isinstance(new, Model) else new or {}
+        diffs = self._diff(desired, current)
+        return any(each.property.change_between(before, after) is Change.RECREATE for each, before, after in diffs)
+
+    def _set_fields(self, value: Model) -> Iterator[tuple[SpecField, Any]]:
+        for field in self._fields.values():
+            if (part := getattr(value, field.attribute)) is not None:
+                yield field, part
+
+    def _diff(self, desired: Mapping[str, Any], observed: Mapping[str, object]) -> Iterator[tuple[SpecField, Any, Any]]:
+        """Yield (field, observed value, desired value) for each property that differs."""
+        for keyword, value in desired.items():
+            field = self._fields[keyword]
+            codec = field.property.codec
+            current = codec.read(observed[keyword]) if keyword in observed else UNKNOWN
+            if field.property.create_only or isinstance(current, Unknown) or codec.matches(value, current):
+                continue
+            yield field, current, value
+
+
+def describe_group(detail: str, parent: str = "") -> FieldReader:
+    """Return a reader for all properties in a DESCRIBE result, keyed by keyword.
+
+    Args:
+        detail: Name of the kind's detail query.
+        parent: Required value of the `parent_property` column, if the result has one.
+    """
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(detail)
+        if rows is None:
+            return UNKNOWN
+        return {str(row["property"]): row["property_value"] for row in rows if row.get("parent_property", "") == parent}
+
+    return read
+
+
+def describe_group_property(detail: str, name: str, parent: str = "", *, missing: object = UNKNOWN) -> FieldReader:
+    """Return a reader for one property of `describe_group`. It returns `missing` if there is no such row."""
+
+    def read(observation: Observation) -> object:
+        group = describe_group(detail, parent)(observation)
+        return group.get(name, missing) if isinstance(group, dict) else UNKNOWN
+
+    return read
+
+
+MAX_PARAMETER_LENGTH = 4096
+"""Maximum length of a parameter value, in characters."""
+
+
+class _NumberParameter(Number):
+    """An integer parameter, given as a string in the manifest."""
+
+    def read(self, raw: object) -> Any:
+        return None if raw is None else super().read(raw)
+
+    def canonical(self, value: Any) -> int:
+        try:
+            return int(value)
+        except ValueError:
+            raise ValueError(f"{value!r} is no whole number") from None
+
+
+class _BooleanParameter(Boolean):
+    """A boolean parameter, given as a string in the manifest."""
+
+    _VALUES: ClassVar = {"true": True, "false": False}
+
+    def read(self, raw: object) -> Any:
+        return None if raw is None else super().read(raw)
+
+    def canonical(self, value: Any) -> bool:
+        try:
+            return self._VALUES[str(value).lower()]
+        except KeyError:
+            raise ValueError(f"{value!r} is neither true nor false") from None
+
+    def render(self, value: Any) -> Sql:
+        return super().render(self.canonical(value))
+
+
+class _ChoiceParameter(Choice):
+    """An enumerated parameter."""
+
+    def read(self, raw: object) -> Any:
+        return None if raw is None else super().read(raw)
+
+
+_BOOLEAN_PARAMETERS = (
+    "ABORT_DETACHED_QUERY", "AUTOCOMMIT", "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX",
+    "CLIENT_RESULT_COLUMN_CASE_INSENSITIVE", "CLIENT_SESSION_KEEP_ALIVE", "ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION",
+    "ERROR_ON_NONDETERMINISTIC_MERGE", "ERROR_ON_NONDETERMINISTIC_UPDATE", "JDBC_TREAT_DECIMAL_AS_INT",
+    "JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC", "JDBC_USE_SESSION_TIMEZONE", "NOORDER_SEQUENCE_AS_DEFAULT",
+    "ODBC_TREAT_DECIMAL_AS_INT", "QUOTED_IDENTIFIERS_IGNORE_CASE", "STRICT_JSON_OUTPUT",
+    "TIMESTAMP_DAY_IS_ALWAYS_24H", "TRANSACTION_ABORT_ON_ERROR", "USE_CACHED_RESULT",
+)  # fmt: skip
+_NUMBER_PARAMETERS = (
+    "CLIENT_MEMORY_LIMIT", "CLIENT_PREFETCH_THREADS", "CLIENT_RESULT_CHUNK_SIZE",
+    "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY", "JSON_INDENT", "LOCK_TIMEOUT", "MULTI_STATEMENT_COUNT",
+    "ROWS_PER_RESULTSET", "STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", "STATEMENT_TIMEOUT_IN_SECONDS",
+    "TWO_DIGIT_CENTURY_START", "WEEK_OF_YEAR_POLICY", "WEEK_START",
+)  # fmt: skip
+_CHOICE_PARAMETERS = (
+    "BINARY_INPUT_FORMAT", "BINARY_OUTPUT_FORMAT", "CLIENT_TIMESTAMP_TYPE_MAPPING", "GEOGRAPHY_OUTPUT_FORMAT",
+    "GEOMETRY_OUTPUT_FORMAT", "LOG_LEVEL", "TIMESTAMP_TYPE_MAPPING", "TRACE_LEVEL",
+    "TRANSACTION_DEFAULT_ISOLATION_LEVEL", "UNSUPPORTED_DDL_ACTION",
+)  # fmt: skip
+_STRING_PARAMETERS = (
+    "DATE_INPUT_FORMAT", "DATE_OUTPUT_FORMAT", "QUERY_TAG", "S3_STAGE_VPCE_DNS_NAME", "SEARCH_PATH",
+    "SIMULATED_DATA_SHARING_CONSUMER", "TIMESTAMP_INPUT_FORMAT", "TIMESTAMP_LTZ_OUTPUT_FORMAT",
+    "TIMESTAMP_NTZ_OUTPUT_FORMAT", "TIMESTAMP_OUTPUT_FORMAT", "TIMESTAMP_TZ_OUTPUT_FORMAT", "TIMEZONE",
+    "TIME_INPUT_FORMAT", "TIME_OUTPUT_FORMAT",
+)  # fmt: skip
+
+BOOLEAN, NUMBER, STRING = _BooleanParameter(), _NumberParameter(), Codec()
+CHOICE = _ChoiceParameter(case={"GEOJSON": "GeoJSON"})
+"""Codecs for the parameter types."""
+
+SESSION_PARAMETERS: Mapping[str, Codec] = {
+    **dict.fromkeys(_BOOLEAN_PARAMETERS, BOOLEAN),
+    **dict.fromkeys(_NUMBER_PARAMETERS, NUMBER),
+    **dict.fromkeys(_CHOICE_PARAMETERS, CHOICE),
+    **dict.fromkeys(_STRING_PARAMETERS, STRING),
+}
+"""Codecs of the session parameters. Source: "Parameters" in the Snowflake documentation."""
+
+
+def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ") -> Any:
+    """Declare a `dict[str, str]` field of parameters that are set on the object itself.
+
+    Each parameter is compared separately with SHOW PARAMETERS at the object's level. An inherited value counts as
+    unset. A parameter that is removed from the map is UNSET.
+
+    Args:
+        codecs: The allowed parameters and their codecs.
+        level: The object type, as it appears in the `level` column of SHOW PARAMETERS.
+        separator: Separator between parameters in CREATE.
+    """
+    members = {
+        key: Property(sql=key, codec=codec, observe=object_level_parameter(key, level)) for key, codec in codecs.items()
+    }
+
+    def clause(values: Mapping[str, str]) -> Sql:
+        return sql.join((members[key].assignment(value) for key, value in values.items()), separator)
+
+    def check(values: Mapping[str, str]) -> None:
+        for key, value in values.items():
+            if key not in members:
+                raise ValueError(f"{key!r} is no parameter that can be set here; names are in upper case")
+            try:
+                codecs[key].canonical(value)
+            except ValueError as error:
+                raise ValueError(f"{key}: {error}") from None
+
+    metadata = Property(source="parameters", clause=clause, check=check, members=members)
+    return Field(default=None, json_schema_extra=metadata)
+
+
+def known_parameters_rule(field: str, codecs: Iterable[str]) -> Rule:
+    """Return a CEL rule that restricts the map `field` (its manifest name) to the given parameter names."""
+    return Rule(
+        f"!has(self.{field}) || self.{field}.all(key, key in {sorted(codecs)})",
+        f"{field} holds what is no parameter that can be set here; names are in upper case",
+        field,
+    )
+
+
+MAX_SQL_LENGTH = 1_000_000
+"""Maximum length of embedded SQL, in characters. Snowflake limits a statement to 1 MB ("Query size limits")."""
+
+
+class SqlFragment(Codec):
+    """Codec for a SQL fragment. Snowflake never stores an empty one, so an empty result reads as UNKNOWN."""
+
+    def __init__(self, *, secret: bool = False, quotable: bool = True) -> None:
+        self._secret = secret
+        self._quotable = quotable and not secret
+
+    def render(self, value: Any) -> Sql:
+        fragment = lexer.to_sql(lexer.strip_semicolon(str(value)))
+        return fragment if self._quotable else sql.mark_sensitive(fragment, visible=not self._secret)
+
+    def canonical(self, value: Any) -> str:
+        return " ".join(lexer.canonical_tokens(lexer.strip_semicolon(str(value))))
+
+    def read(self, raw: object) -> Any:
+        return None if raw is None else self.canonical(str(raw)) if str(raw).strip() else UNKNOWN
+
+
+class OptionalSqlFragment(SqlFragment):
+    """Codec for an optional SQL fragment. NULL and an empty string mean unset."""
+
+    def read(self, raw: object) -> str | None:
+        return self.canonical(str(raw)) if raw and str(raw).strip() else None
+
+
+def sql_fragment(
+    keyword: str,
+    *,
+    check: Callable[[str], object],
+    observe: FieldReader,
+    source: str,
+    alter: str = "",
+    remove: str = "",
+    position: ClausePosition = ClausePosition.PROPERTIES,
+    details: tuple[str, ...] = (),
+    change: Change = Change.ALTER,
+    required: bool = False,
+    secret: bool = False,
+    quotable: bool = True,
+    max_length: int = MAX_SQL_LENGTH,
+) -> Any:
+    """Declare a field that holds a SQL fragment.
+
+    Args:
+        keyword: Precedes the fragment in CREATE, such as `AS`, `->` or `WHEN`.
+        check: Verifies that the fragment is self-contained: `check_query`, `check_expression` or `check_statement`.
+        source: Origin of the observed value, for the field reference.
+        alter: Precedes the fragment in ALTER, such as `MODIFY AS`. Empty if ALTER cannot change it.
+        remove: ALTER clause that removes the fragment, such as `REMOVE WHEN`. Empty if there is none.
+        details: Detail queries needed to observe the field.
+        secret: Never display the fragment, because it may contain credentials.
+        quotable: Keep the parts of the fragment that Snowflake quotes in errors, such as an invalid name. Ignored if
+            `secret` is set.
+        max_length: Limit in characters.
+    """
+    codec: SqlFragment = (OptionalSqlFragment if remove else SqlFragment)(secret=secret, quotable=quotable)
+
+    def build_statements(target: Target, desired: str | None, observed: object) -> Sequence[Sql]:
+        if desired is not None:
+            return (target.alter(_with_keyword(alter, codec.render(desired))),)
+        return (target.alter(sql.keywords(remove)),) if remove and observed is not None else ()
+
+    metadata = Property(
+        sql=keyword,
+        codec=codec,
+        observe=observe,
+        source=source,
+        clause=lambda value: _with_keyword(keyword, codec.render(value)),
+        alter=build_statements if alter else None,
+        separate_statement=True,
+        reset=UNSET if remove else KEEP,
+        position=position,
+        details=details,
+        change=change,
+        check=check,
+        secret=secret,
+    )
+    return Field(
+        default=... if required else None,
+        json_schema_extra=metadata,
+        repr=not secret,
+        min_length=1,
+        max_length=max_length,
+    )
+
+
+def ddl_body(column: str) -> FieldReader:
+    """Return a reader for the body of a CREATE statement in the given (lowercase) SHOW column.
+
+    The body follows the AS that ends the header. The header is ignored because ALTER does not update it. An empty
+    column reads as UNKNOWN, as it does for a secure view owned by another role.
+    """
+
+    def read(observation: Observation) -> object:
+        body = lexer.extract_body(str(observation.row.get(column) or ""))
+        return UNKNOWN if body is None else body
+
+    return read
+
+
+def detail_column(query: str, column: str) -> FieldReader:
+    """Return a reader for a (lowercase) column of a single-row detail query, such as DESCRIBE of a policy."""
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(query)
+        return rows[0].get(column, UNKNOWN) if rows else UNKNOWN
+
+    return read
+
+
+def _with_keyword(keyword: str, fragment: Sql) -> Sql:
+    return sql.sql("{words} {piece}", words=sql.keywords(keyword), piece=fragment)

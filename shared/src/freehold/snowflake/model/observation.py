@@ -1,0 +1,211 @@
+"""Observed state of a Snowflake object, and readers that extract field values from it.
+
+An observation is plain data that the client layer passes to the planner.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Final, Literal
+
+from freehold.base.identifiers import quote
+from freehold.base.identity import split_arguments
+from freehold.snowflake.sql import datatypes
+
+Row = Mapping[str, object]
+"""A result row. It maps lowercase column names to driver values (str, int, datetime, None and so on)."""
+
+
+class Unknown:
+    """Sentinel for a value that was not read, because the account lacks the column or the observation is shallow."""
+
+    def __repr__(self) -> str:
+        return "UNKNOWN"
+
+
+UNKNOWN: Final = Unknown()
+
+
+@dataclass(frozen=True, slots=True)
+class Parameter:
+    """A row of SHOW PARAMETERS.
+
+    Attributes:
+        value: The effective value.
+        level: Level at which the value is set, such as `DATABASE` or `ACCOUNT`. Empty for the Snowflake default.
+    """
+
+    value: str
+    level: str
+
+
+@dataclass(frozen=True, slots=True)
+class Observation:
+    """The state of one object, as visible to our role.
+
+    Attributes:
+        row: The SHOW row that matches the exact name.
+        parameters: SHOW PARAMETERS by key. None for a shallow observation.
+        details: Rows of the detail queries, by query name. None for a shallow observation.
+        unreadable: Snowflake's error message if the role may not read more than the SHOW row.
+        broken: Snowflake's error message if the object cannot be read because it is no longer functional.
+        cached: The row comes from an earlier, shared query. It can show that no action is needed, but must not trigger
+            one.
+    """
+
+    row: Row
+    parameters: Mapping[str, Parameter] | None = None
+    details: Mapping[str, tuple[Row, ...]] | None = field(default=None)
+    unreadable: str = ""
+    broken: str = ""
+    cached: bool = False
+
+    @property
+    def created_on(self) -> datetime:
+        """Creation time of this object instance. A different value means that the object was replaced."""
+        value = self.row["created_on"]
+        if not isinstance(value, datetime):
+            raise TypeError(f"created_on is {value!r}, a timestamp was expected")
+        return value
+
+    @property
+    def has_created_on(self) -> bool:
+        """True if the row has a creation time. It may be missing if the role cannot read the object."""
+        return isinstance(self.row.get("created_on"), datetime)
+
+    @property
+    def owner(self) -> str | None:
+        """The role that owns the object, or None if Snowflake does not report it."""
+        value = self.row.get("owner")
+        return value if isinstance(value, str) and value else None
+
+
+Depth = Literal["shallow", "deep"]
+
+
+FieldReader = Callable[[Observation], object]
+"""Reads a field's raw value from an observation. Returns UNKNOWN if the account or depth does not provide it."""
+
+
+def column(name: str, *, missing: object = UNKNOWN) -> FieldReader:
+    """Return a reader for a (lowercase) SHOW column. It returns `missing` if the account lacks the column."""
+
+    def read(observation: Observation) -> object:
+        return observation.row.get(name, missing)
+
+    return read
+
+
+def parameter_value(key: str) -> FieldReader:
+    """Return a reader for a SHOW PARAMETERS value, which only a deep observation contains."""
+
+    def read(observation: Observation) -> object:
+        parameter = (observation.parameters or {}).get(key)
+        return UNKNOWN if parameter is None else parameter.value
+
+    return read
+
+
+def option(keyword: str) -> FieldReader:
+    """Return a reader that tests the `options` column, which is NULL or a list like "TRANSIENT, MANAGED ACCESS"."""
+
+    def read(observation: Observation) -> object:
+        options = observation.row.get("options")
+        return keyword in (str(options).split(", ") if options else [])
+
+    return read
+
+
+def object_level_parameter(key: str, level: str) -> FieldReader:
+    """Return a reader for a parameter set on the object itself. An inherited value reads as None.
+
+    Args:
+        level: The object type, as it appears in the `level` column.
+    """
+
+    def read(observation: Observation) -> object:
+        parameter = (observation.parameters or {}).get(key)
+        return UNKNOWN if parameter is None else parameter.value if parameter.level == level else None
+
+    return read
+
+
+def describe_property(detail: str, name: str) -> FieldReader:
+    """Return a reader for a property in the DESCRIBE result of the query `detail`. `null` reads as None."""
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(detail)
+        value = next((row["value"] for row in rows or () if row["property"] == name), UNKNOWN)
+        return None if value == "null" else value
+
+    return read
+
+
+DESCRIBE_QUERY = "describe"
+"""Name of the DESCRIBE detail query."""
+
+
+def owner_only_property(name: str, *, missing: object = UNKNOWN) -> FieldReader:
+    """Return a reader for a property in the DESCRIBE result of a function, procedure or stage.
+
+    NULL reads as UNKNOWN, because Snowflake hides some values from roles other than the owner. The reader uses
+    `missing` if there is no such row.
+    """
+
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(DESCRIBE_QUERY)
+        if rows is None:
+            return UNKNOWN
+        value = next((row.get("value") for row in rows if row.get("property") == name), missing)
+        return UNKNOWN if value in (None, "null") else value
+
+    return read
+
+
+_ARGUMENT_MODIFIERS = re.compile(r"(?:(?:IN|INPUT|OUT|OUTPUT|DEFAULT) )+")
+_NAMED_ARGUMENT = re.compile(r'(?:"(?:[^"]|"")+"|\S+) +(.+)')
+
+
+def parse_argument_types(row: Row) -> tuple[str, ...] | None:
+    """Return the signature of a SHOW row of a function or procedure, or None if it cannot be parsed.
+
+    The `arguments` column of SHOW USER FUNCTIONS and SHOW PROCEDURES has the form `F(NUMBER, DEFAULT VARCHAR) RETURN
+    FLOAT`. Some accounts have included lengths (BCR-1944), so each type is fully parsed.
+    """
+    arguments = _parse_argument_list(row)
+    return None if arguments is None else tuple(_parse_argument_type(each) for each in arguments)
+
+
+def parse_optional_flags(row: Row) -> tuple[bool, ...] | None:
+    """Return whether each argument has a default, or None if the row cannot be parsed."""
+    arguments = _parse_argument_list(row)
+    return None if arguments is None else tuple("DEFAULT " in _argument_modifiers(each) for each in arguments)
+
+
+def _parse_argument_list(row: Row) -> tuple[str, ...] | None:
+    name, text = str(row.get("name")), str(row.get("arguments"))
+    # Skip the name as a whole, because it may contain parentheses or commas.
+    start = next((len(each) for each in (name, quote(name)) if text.startswith(f"{each}(")), None)
+    if start is None:
+        return None
+    depth = 0
+    for index in range(start, len(text)):
+        depth += (text[index] == "(") - (text[index] == ")")
+        if not depth:
+            return split_arguments(text[start + 1 : index].strip())
+    return None
+
+
+def _argument_modifiers(argument: str) -> str:
+    matched = _ARGUMENT_MODIFIERS.match(argument)
+    return matched[0] if matched else ""
+
+
+def _parse_argument_type(argument: str) -> str:
+    text = argument.removeprefix(_argument_modifiers(argument))
+    data_type = datatypes.parse_observed(text)
+    named = None if data_type.known else _NAMED_ARGUMENT.fullmatch(text)
+    return datatypes.parse_observed(named[1]).signature if named else data_type.signature

@@ -1,0 +1,452 @@
+"""Field metadata that describes how each spec field is rendered, observed, compared, reset and changed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import Enum
+from functools import cache
+from typing import Any, Literal, get_args, get_origin
+
+import orjson
+from pydantic import BaseModel
+from pydantic.config import JsonDict
+from pydantic.fields import FieldInfo
+
+from freehold.base import sql
+from freehold.base.identity import Binding, Name
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Number
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Unknown
+
+
+class Change(Enum):
+    """The operation needed to change a field of an existing object."""
+
+    ALTER = "ALTER"
+    """An ALTER statement. This is the default."""
+    CREATE_OR_ALTER = "REDEFINE"
+    """Only CREATE OR ALTER. Falls back to RECREATE if the account lacks it or unmanaged settings would be lost."""
+    IDENTITY = "IDENTITY"
+    """None, because another value identifies another object. A CEL rule rejects the change."""
+    RECREATE = "RECREATE"
+    """Drop and create. Admission rejects the change, and the reconciler reports ImmutableField."""
+    DESTRUCTIVE = "DESTRUCTIVE"
+    """A statement that loses data, such as DROP COLUMN. Never sent unless the spec explicitly requests it."""
+    CONFIRMED_DESTRUCTIVE = "ASKED"
+    """A statement that loses data and that the spec requests by name. Sent after a spec change, never for drift."""
+    REPORT_ONLY = "TOLD"
+    """None. The difference is only reported, because the value is unmanaged or may be an equivalent spelling."""
+
+
+@dataclass(frozen=True)
+class IgnoredError:
+    """A Snowflake error which means that the object is already in the desired state.
+
+    Attributes:
+        number: The error number.
+        substring: Text that the message must contain, if the number is ambiguous.
+    """
+
+    number: int
+    substring: str = ""
+
+
+@dataclass(frozen=True)
+class Reset:
+    """Strategy for resetting a managed field that was removed from the spec.
+
+    Attributes:
+        value: Value to SET, with `()` for an empty list. None means UNSET.
+        null: SET the property to NULL, because it does not support UNSET.
+        keep: Keep the current value and stop managing it.
+        from_spec: Computes the value from the spec, if it depends on other fields.
+        ignored_error: Error returned if there is nothing to reset. The field must use a separate statement.
+    """
+
+    value: str | int | tuple[()] | None = None
+    null: bool = False
+    keep: bool = False
+    from_spec: Callable[[Any], Any] | None = None
+    ignored_error: IgnoredError | None = None
+
+    def value_for(self, spec: Any) -> Any:
+        """Return the value to SET, or None to use UNSET."""
+        if self.null:
+            return sql.keywords("NULL")
+        return self.from_spec(spec) if self.from_spec else self.value
+
+
+UNSET = Reset()
+"""Restore the inherited or built-in value with UNSET."""
+TO_NULL = Reset(null=True)
+"""Set the property to NULL, because it does not support UNSET."""
+KEEP = Reset(keep=True)
+"""Keep the current value and stop managing it, because the property cannot be reset."""
+
+
+def set_to(value: str | int | tuple[()]) -> Reset:
+    """Reset to a fixed value, for properties where UNSET fails or has a different meaning."""
+    return Reset(value=value)
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """The object or binding that a statement acts on.
+
+    Attributes:
+        object_type: SQL keywords of the type, such as `WAREHOUSE`.
+        parts: Exact name parts, outermost first. Empty for a binding.
+        arguments: Argument types of a function or procedure, which are part of its name.
+        binding: None for an object.
+    """
+
+    object_type: str
+    parts: tuple[str, ...]
+    arguments: tuple[str, ...] | None = None
+    binding: Binding | None = None
+
+    @property
+    def type(self) -> Sql:
+        return sql.keywords(self.object_type)
+
+    @property
+    def name(self) -> Sql:
+        return sql.name_sql(self.binding or Name(self.parts, self.arguments))
+
+    @property
+    def bare_name(self) -> Sql:
+        """The name without argument types, as used in CREATE."""
+        return self.name if self.arguments is None else sql.identifier(*self.parts)
+
+    def __str__(self) -> str:
+        """Return the display name, such as `warehouse "LOADING"`."""
+        return f"{self.object_type.lower()} {self.name}"
+
+    def describe(self) -> Sql:
+        """Build `DESCRIBE <type> <name>`."""
+        return sql.sql("DESCRIBE {type} {name}", type=self.type, name=self.name)
+
+    def alter(self, clause: Sql) -> Sql:
+        """Build `ALTER <type> <name> <clause>`."""
+        return sql.sql("ALTER {type} {name} {clause}", type=self.type, name=self.name, clause=clause)
+
+
+class ClausePosition(Enum):
+    """Position of a clause in a CREATE statement."""
+
+    BEFORE_TYPE = 0
+    AFTER_NAME = 1
+    PROPERTIES = 2
+    ELEMENTS = 3
+    """Inside the parentheses after the name, like columns."""
+    AFTER_PROPERTIES = 4
+    END = 5
+    """Last in the statement, like a body."""
+
+
+@dataclass(frozen=True, slots=True)
+class AlterAction:
+    """An ALTER action on one item of a list field.
+
+    Attributes:
+        verb: Keywords after the object name. Actions with the same verb share one comma-separated statement.
+        clause: SQL that follows the verb.
+        separate_statement: Do not combine this action with others.
+        statement: Builds the whole statement if it is not an ALTER. `verb` and `clause` are then ignored.
+    """
+
+    verb: str
+    clause: Sql
+    separate_statement: bool = False
+    statement: Callable[[Target], Sql] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ItemDiff:
+    """A difference in one item of a list field, such as a table column.
+
+    Attributes:
+        path: Path after the field name, such as `[AGE].type`.
+        desired: Canonical spec value, or None for a reset.
+        observed: Canonical observed value.
+        change: The operation needed.
+        actions: ALTER actions that correct the difference.
+        message: Description of the difference, if the two values do not explain it.
+        remedy: Instructions for the user if no statement is sent.
+        causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
+    """
+
+    path: str
+    desired: Any
+    observed: Any
+    change: Change = Change.ALTER
+    actions: tuple[AlterAction, ...] = ()
+    message: str = ""
+    remedy: str = ""
+    causes: tuple[str, ...] = ()
+
+
+FOREIGN_VALUE_REMEDY = (
+    "another resource, or a person, has set that, and it stays: declare it, or have it taken off first"
+)
+"""Remedy for a shared field whose current value was not applied by this resource."""
+
+DiffFunction = Callable[[Any, Any, Collection[str]], Iterable[ItemDiff]]
+"""Compares one field: (spec, canonical observed value, tracked names) -> item diffs."""
+AlterBuilder = Callable[[Target, Any, Any], Sequence[Sql]]
+"""Builds statements for a field that SET and UNSET cannot change: (target, desired or None if removed, observed)."""
+
+
+@dataclass(frozen=True)
+class Property:
+    """Metadata of one spec field.
+
+    Attributes:
+        sql: Snowflake keyword. Empty for fields that are not properties, such as names and references.
+        operator: Separator between the keyword and the value.
+        codec: Renders, parses and compares the value.
+        observe: Reads the current value. None for write-only fields.
+        source: Origin of the observed value, for the field reference: `show.size`, `parameters.LOG_LEVEL`.
+        reset: Strategy to apply when the field is removed from the spec.
+        change: The operation needed to change the field.
+        server_default: Value of an object created without the field, if that is certain.
+        create: Allowed in CREATE. If False, the field is altered right after creation.
+        or_alter: Allowed in CREATE OR ALTER. None means the same as `create`.
+        create_only: Takes effect at creation and is ignored afterwards.
+        separate_statement: Needs its own ALTER statement, because its privileges or grammar differ.
+        position: Position of the clause in CREATE.
+        clause: Renders the CREATE clause. None means `KEYWORD = value`.
+        create_or_alter_clause: Renders the CREATE OR ALTER clause, if that supports less than `clause`.
+        alter: Builds the statements if SET and UNSET cannot change the field.
+        items: For a list compared item by item, the item model (with a `name` field), or `str` for a list of names.
+        diff: Custom comparison. The field is then changed only by the actions of the resulting item diffs.
+        details: Detail queries needed to observe the field, in addition to SHOW and SHOW PARAMETERS.
+        recreate_when: Returns True for (old, new) values that ALTER cannot convert.
+        reference: For a reference, the referenced kind.
+        resolves_to: For a reference, the attribute that receives the resolved name.
+        container_fields: For a reference, the attributes that receive the container names, outermost first.
+        qualified: `resolves_to` receives the fully qualified name.
+        weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
+        same_schema: The referenced object is in the same schema, so its unqualified name is enough.
+        item: The field is an attribute of a list item.
+        unsupported: Reason this release rejects the field, or None if it is supported.
+        derived: Computes the value from the whole spec, if it depends on other fields.
+        check: Validates the value, or each list element. Raises ValueError with a user-facing message.
+        secret: Never display the value.
+        on_change: Send the value when the spec changes, but do not correct drift. This is implied if `observe` is None.
+            An observed field is also sent if it is unset, and skipped if it already matches.
+        ignored_error: Error returned if the object already has the value. The field must use a separate statement.
+        shared: Others may also set the field, such as a resource that attaches a policy to a column. The current value
+            is replaced or removed only if this resource applied it.
+        members: For a map, the metadata of each key.
+    """
+
+    sql: str = ""
+    operator: str = " = "
+    codec: Codec = Codec()  # noqa: RUF009 - codecs are immutable
+    observe: FieldReader | None = None
+    source: str = ""
+    reset: Reset = UNSET
+    change: Change = Change.ALTER
+    server_default: Any = None
+    create: bool = True
+    or_alter: bool | None = None
+    create_only: bool = False
+    separate_statement: bool = False
+    position: ClausePosition = ClausePosition.PROPERTIES
+    clause: Callable[[Any], Sql | None] | None = None
+    create_or_alter_clause: Callable[[Any], Sql | None] | None = None
+    alter: AlterBuilder | None = None
+    items: type[BaseModel | str] | None = None
+    diff: DiffFunction | None = None
+    details: tuple[str, ...] = ()
+    recreate_when: Callable[[Any, Any], bool] | None = None
+    reference: str | None = None
+    resolves_to: str | None = None
+    container_fields: tuple[str, ...] = ()
+    qualified: bool = False
+    weak: bool = False
+    same_schema: bool = False
+    item: bool = False
+    unsupported: str | None = None
+    derived: Callable[[Any], Any] | None = None
+    check: Callable[[Any], object] | None = None
+    secret: bool = False
+    on_change: bool = False
+    ignored_error: IgnoredError | None = None
+    shared: bool = False
+    members: Mapping[str, Property] = field(default_factory=dict)
+
+    def __call__(self, schema: JsonDict) -> None:
+        """Add list uniqueness and the map size limit to the JSON schema. Pydantic calls this hook."""
+        if self.members:
+            schema |= {"maxProperties": len(self.members)}
+        if self.items is str:
+            schema |= {"x-kubernetes-list-type": "set"}
+        elif self.items is not None:
+            schema |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
+
+    def effective_value(self, value: Any) -> Any:
+        """Return the spec value or, if it is unset, the reset value or the server default."""
+        return value if value is not None else self.server_default if self.reset.value is None else self.reset.value
+
+    def canonical(self, value: Any) -> Any:
+        """Normalize a spec value for comparison. None is returned unchanged."""
+        return None if value is None else self.codec.canonical(value)
+
+    def change_between(self, old: Any, new: Any) -> Change:
+        """Return the operation needed to change `old` to `new`."""
+        if self.recreate_when is not None and self.recreate_when(old, new):
+            return Change.RECREATE
+        return self.change
+
+    def allowed_in_create(self, *, or_alter: bool = False) -> bool:
+        """Return True if the field may appear in CREATE, or with `or_alter` in CREATE OR ALTER."""
+        create = self.create and not (or_alter and self.create_only)
+        return bool(self.sql or self.clause) and (self.or_alter if or_alter and self.or_alter is not None else create)
+
+    @property
+    def managed(self) -> bool:
+        """True if the field is a property that is applied and compared."""
+        return bool(self.sql or self.clause or self.alter or self.diff) and not self.create_only
+
+    @property
+    def sent_on_change(self) -> bool:
+        """True if the field is sent on spec changes instead of on drift."""
+        return self.on_change or self.observe is None
+
+    def read(self, observation: Observation) -> Any:
+        """Return the canonical observed value, or UNKNOWN if it was not read."""
+        if self.observe is None:
+            return UNKNOWN
+        raw = self.observe(observation)
+        return raw if isinstance(raw, Unknown) else self.codec.read(raw)
+
+    def format_value(self, value: object) -> str:
+        """Format a spec value or canonical value for display. Secret values are masked."""
+        return sql.MASK if self.secret and value is not None and value is not UNKNOWN else _format_value(value)
+
+    def assignment(self, value: Any) -> Sql:
+        """Build `KEYWORD = value`. A value that is already `Sql` is used unchanged."""
+        rendered = value if isinstance(value, Sql) else self.codec.render(value)
+        if self.secret and not rendered.secrets:
+            rendered = sql.masked(rendered, str(value))
+        return sql.join((sql.keywords(self.sql), rendered), self.operator)
+
+    def create_clause(self, value: Any, *, or_alter: bool = False) -> Sql | None:
+        """Build the field's CREATE or CREATE OR ALTER clause. Return None if the value needs no clause."""
+        render = (self.create_or_alter_clause if or_alter else None) or self.clause
+        return render(value) if render is not None else self.assignment(value)
+
+
+def _format_value(value: object) -> str:
+    if isinstance(value, tuple | frozenset):
+        return "[" + ", ".join(sorted(map(_format_value, value))) + "]"
+    if value is None or value is UNKNOWN:
+        return "not set" if value is None else "not known"
+    return orjson.dumps(value, default=str, option=orjson.OPT_PASSTHROUGH_DATACLASS).decode()
+
+
+INFERRED = Codec()
+"""Sentinel for a codec that is inferred from the field's annotation."""
+_CODEC_BY_TYPE: Mapping[type, Codec] = {bool: Boolean(), int: Number(), str: Codec()}
+
+
+def _infer_codec(info: FieldInfo) -> Codec:
+    annotation = info.annotation
+    for candidate in get_args(annotation) or (annotation,):
+        if candidate is type(None):
+            continue
+        if get_origin(candidate) is Literal:
+            return Choice()
+        return _CODEC_BY_TYPE.get(candidate, Codec())
+    return Codec()
+
+
+@dataclass(frozen=True)
+class SpecField:
+    """A spec field with its metadata.
+
+    Attributes:
+        attribute: Name in Python.
+        name: Name in the manifest.
+    """
+
+    attribute: str
+    name: str
+    property: Property
+
+    def value(self, spec: BaseModel) -> Any:
+        """Return the field's explicit or derived value in the spec, or None if it is unmanaged."""
+        return self.property.derived(spec) if self.property.derived else getattr(spec, self.attribute)
+
+
+@cache
+def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
+    """Return the model's fields in declaration order, omitting those without a `Property` (policies, provider)."""
+    fields: list[SpecField] = []
+    for attribute, info in model.model_fields.items():
+        prop = info.json_schema_extra
+        if isinstance(prop, Property):
+            if prop.codec is INFERRED:
+                prop = replace(prop, codec=_infer_codec(info))
+            fields.append(SpecField(attribute, info.alias or attribute, prop))
+    return tuple(fields)
+
+
+def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
+    """Yield the (name, value) pairs to track for an applied value: the field, its parts, items and item attributes."""
+    if field.property.members:
+        yield from ((tracked_item_name(field.name, key), part) for key, part in value.items())
+        return
+    yield field.name, value
+    if field.property.shared:
+        yield tracked_value_name(field.name, field.property, field.property.codec.canonical(value)), value
+    for name, part in field.property.codec.parts(value):
+        yield f"{field.name}.{name}", part
+    if isinstance(value, BaseModel):
+        for attribute in spec_fields(type(value)):
+            if attribute.property.item and (part := getattr(value, attribute.attribute)) is not None:
+                yield f"{field.name}.{attribute.name}", part
+    for item in value if field.property.items else ():
+        name = item if isinstance(item, str) else item.name
+        yield tracked_item_name(field.name, name), item
+        for attribute in item_attributes(field):
+            if not attribute.property.reset.keep and (part := getattr(item, attribute.attribute)) is not None:
+                yield from tracked_values(
+                    replace(attribute, name=tracked_item_name(field.name, name, attribute.name)), part
+                )
+
+
+def values_to_compare(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Iterator[tuple[SpecField, Any]]:
+    """Yield the field with its spec value. For a map, yield each key separately, with None for removed keys.
+
+    Args:
+        tracked: Names of the fields that have been applied.
+    """
+    value = field.value(spec)
+    if not field.property.members:
+        yield field, value
+    for key, prop in field.property.members.items():
+        name = tracked_item_name(field.name, key)
+        if (part := (value or {}).get(key)) is not None or name in tracked:
+            yield SpecField(field.attribute, name, prop), part
+
+
+def item_attributes(field: SpecField) -> tuple[SpecField, ...]:
+    """Return the attributes of the field's list items."""
+    model = field.property.items
+    if model is None or not issubclass(model, BaseModel):
+        return ()
+    return tuple(each for each in spec_fields(model) if each.property.item)
+
+
+def tracked_value_name(name: str, prop: Property, canonical: Any) -> str:
+    """Return the name that tracks a specific applied value, such as `columns[AGE].maskingPolicy["DB"."S"."P"]`."""
+    return tracked_item_name(name, prop.codec.tracking_key(canonical))
+
+
+def tracked_item_name(field: str, item: str, attribute: str = "") -> str:
+    """Return the tracked name of an item or its attribute: `columns[AGE]`, `columns[AGE].comment`."""
+    return f"{field}[{item}]" + (f".{attribute}" if attribute else "")

@@ -1,0 +1,251 @@
+"""Resolution of object names and of references to resources and Secrets, at any depth of a spec. Performs no I/O."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterator, Mapping
+from dataclasses import dataclass
+from enum import Enum
+from functools import cache
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from freehold.api.common import Reference, ReferenceWithKind
+from freehold.api.model import Model, nested_model
+from freehold.base.identifiers import InvalidName, qualified, split_in_database, split_in_schema, validate_name
+from freehold.base.identity import Binding, Name
+from freehold.snowflake.model.property import Property, spec_fields
+from freehold.snowflake.model.secrets import SecretInput, SecretKeyReference
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+if TYPE_CHECKING:
+    from freehold.snowflake.model.kind import Kind
+
+
+class Scope(Enum):
+    """The container of an object. The value is the number of parts in the object's name."""
+
+    ACCOUNT = 1
+    DATABASE = 2
+    SCHEMA = 3
+
+
+@dataclass(frozen=True, slots=True)
+class ResourceRef:
+    """A reference to a resource that is needed to resolve a name.
+
+    Attributes:
+        field: Path of the referring spec field, for messages.
+        weak: Only the name is needed, regardless of the state of the referenced object.
+        same_schema: The referenced object must be in the same schema.
+    """
+
+    kind: str
+    namespace: str
+    name: str
+    field: str
+    weak: bool = False
+    same_schema: bool = False
+
+    @property
+    def display_name(self) -> str:
+        """Kind, namespace and name, formatted for messages."""
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    def __str__(self) -> str:
+        return f"{self.display_name} in spec.{self.field}"
+
+
+NamePartsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[str, ...]]
+"""Generator that yields references, receives their specs and returns name parts. The caller does the I/O."""
+BindingsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[Binding, ...]]
+"""Like `NamePartsResolver`, but returns bindings."""
+NamesResolver = Generator[ResourceRef, SnowflakeSpec, tuple[Name | Binding, ...]]
+"""Like `NamePartsResolver`, but returns all names or bindings that a resource manages."""
+
+
+def resolve_container(
+    spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind], *, depth: int
+) -> NamePartsResolver:
+    """Resolve the name parts of the database (depth 1) or schema (depth 2). Depth 0 returns ()."""
+    if depth == 0:
+        return ()
+    container_type = ("database", "schema")[depth - 1]
+    reference = getattr(spec, f"{container_type}_ref", None)
+    if isinstance(reference, Reference):
+        ref = ResourceRef(
+            container_type.capitalize(), reference.namespace or namespace, reference.name, f"{container_type}Ref"
+        )
+        parts = yield from resolve_reference(ref, kinds)
+        if depth == Scope.SCHEMA.value - 1 and (spec.database_name or spec.database_ref):  # type: ignore[attr-defined]
+            database = yield from resolve_container(spec, namespace, kinds, depth=depth - 1)
+            if parts[:-1] != database:
+                raise InvalidName(f"{ref} lies in database {parts[0]!r}, and not in {database[0]!r} as the spec says")
+        return parts
+    outer = yield from resolve_container(spec, namespace, kinds, depth=depth - 1)
+    name = getattr(spec, f"{container_type}_name")
+    if name is None:
+        # A stored resource may predate the CRD rule that requires one of the two.
+        raise InvalidName(f"spec says neither {container_type}Name nor {container_type}Ref")
+    return (*outer, validate_name(str(name)))
+
+
+def resolve_reference(ref: ResourceRef, kinds: Mapping[str, Kind]) -> NamePartsResolver:
+    """Resolve the name parts of a referenced resource's object.
+
+    Raises:
+        InvalidName: A part is not a valid Snowflake name.
+    """
+    spec = yield ref
+    return (yield from kinds[ref.kind].resolve_name_parts(spec, ref.namespace, kinds))
+
+
+def resolve_field(
+    spec: Model, attribute: str, namespace: str, kinds: Mapping[str, Kind], path: str = ""
+) -> NamePartsResolver:
+    """Resolve the name parts given by a plain name field or by the reference that replaces it.
+
+    Args:
+        spec: The spec or a nested model.
+        attribute: Attribute of the plain name.
+        path: Path of the nested model, with a trailing dot.
+
+    Raises:
+        InvalidName: The value is not a valid Snowflake name.
+    """
+    references = [each for each in spec_fields(type(spec)) if each.property.resolves_to == attribute]
+    field = next((each for each in references if getattr(spec, each.attribute)), references[0])
+    reference = getattr(spec, field.attribute)
+    if isinstance(reference, Reference) and field.property.reference:
+        ref = ResourceRef(
+            field.property.reference, reference.namespace or namespace, reference.name, f"{path}{field.name}"
+        )
+        return (yield from resolve_reference(ref, kinds))
+    raw = getattr(spec, attribute)
+    if raw is None:
+        # A stored resource may predate the CRD rule that requires one of the two.
+        raise InvalidName(f"spec says neither {path}{field.name.removesuffix('Ref')} nor {path}{field.name}")
+    if not field.property.qualified:
+        return (validate_name(raw),)
+    (name_field,) = (each for each in spec_fields(type(spec)) if each.attribute == attribute)
+    is_schema_object = name_field.property.check == split_in_schema
+    return split_in_schema(raw) if is_schema_object else split_in_database(raw)
+
+
+M = TypeVar("M", bound=Model)
+
+
+def find_references(spec: Model, namespace: str) -> tuple[ResourceRef, ...]:
+    """Return all resources that the spec references, including its parents. `namespace` is the referrer's."""
+    return tuple(_iter_references("", spec, namespace))
+
+
+def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: str = "") -> M:
+    """Return a copy of the spec with the plain name fields set from its references.
+
+    Args:
+        names: Name parts of the referenced objects, keyed by `ResourceRef.field`.
+        path: Path of a nested model, with a trailing dot.
+    """
+    updates: dict[str, Any] = {}
+    for attribute, field, value, prop in _iter_nested_fields(path, model):
+        if prop and prop.resolves_to:
+            paths = [item_path for item_path, _ in _iter_items(field, value)]
+            if names.keys() >= set(paths):
+                resolved = [
+                    qualified(names[item_path]) if prop.qualified else names[item_path][-1] for item_path in paths
+                ]
+                updates[prop.resolves_to] = resolved if isinstance(value, list) else resolved[0]
+                updates |= zip(prop.container_fields, names[paths[0]] if prop.container_fields else (), strict=False)
+        elif isinstance(value, Model):
+            updates[attribute] = with_resolved_names(value, names, f"{field}.")
+        elif isinstance(value, list):
+            items = _iter_items(field, value)
+            updates[attribute] = [
+                with_resolved_names(each, names, f"{item_path}.") if isinstance(each, Model) else each
+                for item_path, each in items
+            ]
+    return model.model_copy(update=updates)
+
+
+def find_secret_references(spec: Model) -> tuple[SecretKeyReference, ...]:
+    """Return the distinct Secret keys that the spec references."""
+    return tuple(dict.fromkeys(_iter_secret_references(spec)))
+
+
+def with_secret_values(model: M, values: Mapping[SecretKeyReference, SecretInput]) -> M:
+    """Return a copy of the spec with Secret references replaced by their values. `values` must cover all of them.
+
+    Raises:
+        ValueError: A value is invalid for its field. The message names the Secret and omits the value.
+    """
+    updates: dict[str, Any] = {}
+    for attribute, _, value, prop in _iter_nested_fields("", model):
+        if isinstance(value, SecretKeyReference):
+            secret = values[value]
+            if prop and prop.resolves_to:
+                updates[prop.resolves_to] = _validate_secret_value(model, prop.resolves_to, secret)
+            else:
+                updates[attribute] = secret
+        elif isinstance(value, Model):
+            updates[attribute] = with_secret_values(value, values)
+        elif isinstance(value, list):
+            updates[attribute] = [
+                with_secret_values(each, values) if isinstance(each, Model) else each for each in value
+            ]
+    return model.model_copy(update=updates)
+
+
+def _validate_secret_value(model: Model, attribute: str, secret: SecretInput) -> str:
+    (field,) = (each for each in spec_fields(type(model)) if each.attribute == attribute)
+    try:
+        if field.property.check:
+            field.property.check(secret.value)
+    except ValueError as error:
+        raise ValueError(f"{secret}: {error}") from None
+    return secret.value
+
+
+def _iter_secret_references(model: Model) -> Iterator[SecretKeyReference]:
+    for _, _, value, _ in _iter_nested_fields("", model):
+        for item in value if isinstance(value, list) else (value,):
+            if isinstance(item, SecretKeyReference):
+                yield item
+            elif isinstance(item, Model):
+                yield from _iter_secret_references(item)
+
+
+def _iter_references(path: str, model: Model, namespace: str) -> Iterator[ResourceRef]:
+    for _, field, value, prop in _iter_nested_fields(path, model):
+        for item_path, item in _iter_items(field, value):
+            if isinstance(item, ReferenceWithKind):
+                yield ResourceRef(item.kind, item.namespace or namespace, item.name, item_path)
+            elif isinstance(item, Reference):
+                if prop and prop.reference:
+                    ref_namespace = item.namespace or namespace
+                    yield ResourceRef(prop.reference, ref_namespace, item.name, item_path, prop.weak, prop.same_schema)
+            elif isinstance(item, Model):
+                yield from _iter_references(f"{item_path}.", item, namespace)
+
+
+def _iter_items(field: str, value: Any) -> Iterator[tuple[str, Any]]:
+    """Yield (path, value) for the field, or for each item if it is a list."""
+    if not isinstance(value, list):
+        yield field, value
+        return
+    for index, item in enumerate(value):
+        yield f"{field}[{index}]", item
+
+
+def _iter_nested_fields(path: str, model: Model) -> Iterator[tuple[str, str, Any, Property | None]]:
+    """Yield (attribute, manifest path, value, property) for each field that is set and can hold models."""
+    for attribute, name, prop in _nested_fields(type(model)):
+        value = getattr(model, attribute)
+        if value is not None:
+            yield attribute, f"{path}{name}", value, prop
+
+
+@cache
+def _nested_fields(model: type[Model]) -> tuple[tuple[str, str, Property | None], ...]:
+    """Return (attribute, manifest name, property) for each field that can hold models."""
+    props = {each.attribute: each.property for each in spec_fields(model)}
+    fields = model.model_fields.items()
+    return tuple((name, info.alias or name, props.get(name)) for name, info in fields if nested_model(info.annotation))

@@ -1,0 +1,267 @@
+"""Read-only queries for grants: ON ALL expansion, future grant precedence and ownership transfers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from freehold.api.reasons import Reason
+from freehold.base import sql
+from freehold.base.identifiers import qualified
+from freehold.base.identity import Binding, Identity, Name
+from freehold.base.sql import Sql
+from freehold.claims.acquire import check_liveness
+from freehold.claims.model import Claim, Holder
+from freehold.claims.rules import Liveness
+from freehold.claims.store import ClaimStore
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, TruncatedResult
+from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.kinds.common import grant_statements
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.state import Blocked, has_pending_create, matches_ownership
+from freehold.snowflake.sql import bindings
+
+ObserverFactory = Callable[[Name | Binding], Observer]
+
+
+@dataclass(frozen=True, slots=True)
+class GrantExpansion:
+    """The identities of a resource after its ON ALL grants are expanded.
+
+    Attributes:
+        identities: Sorted identities to claim: the declared ones, plus the per-object grants that others do not
+            provide.
+        held_by_others: Hashes of the per-object grants that other resources hold.
+        claims: Live claims of the per-object grants, by hash. None if there is no claim.
+    """
+
+    identities: tuple[Identity, ...]
+    held_by_others: frozenset[str]
+    claims: Mapping[str, Claim | None]
+
+
+async def expand_bulk_grants(names: Sequence[Name | Binding], observer_for: ObserverFactory) -> list[Name | Binding]:
+    """Replace each ON ALL grant with one binding per visible object. Other names are kept.
+
+    Raises:
+        SnowflakeError: The objects cannot be listed completely.
+        InvalidName: The full name of an object cannot be determined.
+    """
+    expanded: list[Name | Binding] = []
+    rows_by_query: dict[Sql, tuple[Row, ...]] = {}
+    for name in names:
+        if (bulk_grant := bulk_grants.parse_bulk_grant(name)) is None:
+            expanded.append(name)
+            continue
+        if bulk_grant.query not in rows_by_query:
+            rows_by_query[bulk_grant.query] = await observer_for(name).query(bulk_grant.query)
+        if len(rows_by_query[bulk_grant.query]) >= SHOW_ROW_LIMIT:
+            message = (
+                f"{bulk_grant.query} answered with {SHOW_ROW_LIMIT} rows, its limit: grant on fewer objects at a time"
+            )
+            raise TruncatedResult(message, error_class=ErrorClass.TERMINAL)
+        expanded += bulk_grant.expand(rows_by_query[bulk_grant.query])
+    return expanded
+
+
+async def expand_identities(
+    declared: Sequence[Identity],
+    spec: SnowflakeSpec,
+    holder: Holder,
+    store: ClaimStore,
+    observer_for: ObserverFactory,
+    not_before: float | None = None,
+) -> GrantExpansion:
+    """Compute the identities that a resource must claim. Snowflake is queried only for ON ALL grants.
+
+    Args:
+        declared: Identities computed from the spec.
+        spec: The spec, with references resolved.
+        not_before: Monotonic time. Cached rows read after it are acceptable.
+
+    Raises:
+        SnowflakeError, InvalidName: See `expand_bulk_grants`.
+        ApiError: A claim cannot be read.
+    """
+    to_claim, held_by_others = set(declared), set[str]()
+    names = await expand_bulk_grants(
+        [each.name for each in declared if bulk_grants.parse_bulk_grant(each.name)], observer_for
+    )
+    identities = [replace(declared[0], name=name) for name in names]
+    claims = await store.read_all([each.hash for each in identities])
+    for identity in identities:
+        claim = claims[identity.hash]
+        own_claim = claim if claim and claim.spec.holder.is_same(holder) else None
+        if claim and not own_claim and await check_liveness(store, claim) is not Liveness.FREE:
+            held_by_others.add(identity.hash)
+        elif not await _is_granted_externally(observer_for(identity.name), spec, own_claim, not_before):
+            to_claim.add(identity)
+    return GrantExpansion(tuple(sorted(to_claim)), frozenset(held_by_others), claims)
+
+
+async def _is_granted_externally(
+    observer: Observer, spec: SnowflakeSpec, own_claim: Claim | None, not_before: float | None
+) -> bool:
+    """Return True if the binding is already satisfied externally, as by a future grant, and stays unmanaged."""
+    if spec.management_policies.adoption_policy == "adopt" or (own_claim and has_pending_create(own_claim.spec)):
+        return False
+    observed = await observer.observe("shallow", not_before)
+    if observed is None or matches_ownership(own_claim.spec.evidence if own_claim else None, observer.kind, observed):
+        return False
+    if own_claim and observed.cached:
+        # This result releases a claim, so confirm it with an uncached observation.
+        return await _is_granted_externally(observer, spec, own_claim, None)
+    return not diff.diff_fields(observer.kind, spec, observed, tracked=())
+
+
+async def overriding_schemas(observer: Observer) -> tuple[str, ...]:
+    """Return the quoted names of the visible schemas in which a database-level future grant has no effect.
+
+    Any schema-level future grant on the same object type takes precedence, regardless of privilege and role (future
+    grants, "Considerations", in the Snowflake documentation). Other targets are not queried.
+
+    Raises:
+        SnowflakeError: A query failed for a reason other than missing privileges.
+    """
+    future = bindings.parse_database_future_grant(observer.target.binding) if observer.target.binding else None
+    if future is None or future[0] == "SCHEMAS":
+        return ()
+    plural, database = future
+    schemas = await _query_if_visible(
+        observer, sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=sql.identifier(database))
+    )
+    names = []
+    for schema in sorted({str(row["name"]) for row in schemas} - {"INFORMATION_SCHEMA"}):
+        securable = bindings.future_in(plural, bindings.object_part("SCHEMA", database, schema))
+        if any(
+            grant_statements.matches_securable(securable, row)
+            for row in await _query_if_visible(observer, grant_statements.show_grants_on(securable))
+        ):
+            names.append(qualified((database, schema)))
+    return tuple(names)
+
+
+async def _query_if_visible(observer: Observer, query: Sql) -> tuple[Row, ...]:
+    try:
+        return await observer.query(query)
+    except SnowflakeError as error:
+        if error.number not in NOT_VISIBLE_NUMBERS:
+            raise
+    return ()
+
+
+@dataclass(frozen=True, slots=True)
+class RunningObject:
+    """An object, such as a started task, that must be suspended while its ownership is transferred.
+
+    The new owner must be able to run it (GRANT OWNERSHIP, "Usage notes", in the Snowflake SQL reference).
+
+    Attributes:
+        privileges: Account privileges that the owner needs to run the object.
+        suspend, resume: Statements to run before and after the transfer.
+    """
+
+    target: Target
+    privileges: tuple[str, ...]
+    suspend: Sql
+    resume: Sql
+
+
+def transferred_object_observer(observer: Observer) -> Observer | None:
+    """Return an observer for the object that the binding transfers, or None unless it is of a runnable kind."""
+    if observer.target.binding is None or (transferred := observer.kind.moves(observer.target.binding)) is None:
+        return None
+    object_type, name = transferred
+    kind = next((each for each in KINDS.values() if each.runs_with and each.object_type == object_type), None)
+    return replace(observer, kind=kind, target=kind.target_for(name), details=frozenset(), spec=None) if kind else None
+
+
+async def find_running_object(observer: Observer) -> RunningObject | None:
+    """Return the object that the binding transfers if the role sees it running, or None.
+
+    Raises:
+        SnowflakeError: The query failed.
+    """
+    object_observer = transferred_object_observer(observer)
+    return (
+        _parse_running_object(
+            object_observer, await object_observer.query(object_observer.kind.build_show_all(object_observer.target))
+        )
+        if object_observer
+        else None
+    )
+
+
+def _parse_running_object(object_observer: Observer, rows: tuple[Row, ...]) -> RunningObject | None:
+    if object_observer.kind.runs_with is None or object_observer.kind.resume is None:
+        return None
+    privileges = object_observer.kind.runs_with(object_observer.target, rows)
+    suspend = object_observer.target.alter(sql.keywords("SUSPEND"))
+    return (
+        RunningObject(object_observer.target, privileges, suspend, object_observer.kind.resume(object_observer.target))
+        if privileges
+        else None
+    )
+
+
+async def plan_transfer(observer: Observer, spec: SnowflakeSpec) -> RunningObject | Blocked | None:
+    """Return the object to suspend during the transfer, the reason the transfer is blocked, or None.
+
+    Raises:
+        SnowflakeError: The object or the new owner's privileges cannot be read.
+    """
+    if (object_observer := transferred_object_observer(observer)) is None:
+        return None
+    rows = await object_observer.query(object_observer.kind.build_show_all(object_observer.target))
+    if reason := object_observer.kind.tied(object_observer.target, rows):
+        return Blocked(Reason.DEPENDENCY_NOT_READY, f"{object_observer.target} {reason}")
+    running_object = _parse_running_object(object_observer, rows)
+    return (await _check_new_owner(observer, spec, running_object) or running_object) if running_object else None
+
+
+def revert_spec(observer: Observer, spec: SnowflakeSpec) -> SnowflakeSpec | None:
+    """Return the spec that transfers ownership back to our role, or None if deletion does not revert it."""
+    statements = observer.kind.filling
+    return statements.taken_back(observer.role) if statements and statements.takes_back(spec) else None
+
+
+async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_object: RunningObject) -> Blocked | None:
+    """Block the transfer if the new owner lacks a privilege needed to run the object."""
+    roles = observer.kind.recipients(spec)
+    for privilege in running_object.privileges:
+        if roles and await observer.snowflake.has_account_privilege(
+            observer.settings, {privilege}, observer.tag, roles[0]
+        ):
+            continue
+        remedy = (
+            f"run GRANT {privilege} ON ACCOUNT TO ROLE {sql.identifier(roles[0])}" if roles else "name an account role"
+        )
+        message = (
+            f"{running_object.target} runs, and its new owner lacks {privilege} for that: {remedy}, or suspend it first"
+        )
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True)
+    return None
+
+
+async def with_suspension(
+    observer: Observer, spec: SnowflakeSpec, statements: Sequence[Sql]
+) -> Sequence[Sql] | Blocked:
+    """Wrap statements that transfer a running object in SUSPEND and RESUME, or return the reason they are blocked.
+
+    Raises:
+        SnowflakeError: See `plan_transfer`.
+    """
+    if not statements or (running_object := await plan_transfer(observer, spec)) is None:
+        return statements
+    return (
+        running_object
+        if isinstance(running_object, Blocked)
+        else [running_object.suspend, *statements, running_object.resume]
+    )

@@ -1,0 +1,230 @@
+"""Read-only observation of one Snowflake object: its state, its owner, and proof of its absence.
+
+SHOW omits both absent and invisible objects. Absence is proved only if the query is complete, the role can see every
+object, or SHOW ... HISTORY records the drop.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName
+from freehold.base.sql import Sql
+from freehold.claims.model import OwnershipProof
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.kinds.common import grant_statements
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Depth, Observation, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.state import Absence
+from freehold.snowflake.sql.query_tag import QueryTag
+
+QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
+"""Runs a query and returns its rows."""
+
+_INCONCLUSIVE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
+"""Error classes that say nothing about the object's history."""
+
+
+async def was_dropped(query: QueryFunction, kind: Kind, target: Target, proof: OwnershipProof) -> bool:
+    """Return True if SHOW ... HISTORY proves that the owned object instance or its container was dropped.
+
+    The `dropped_on` column is set for dropped objects that can still be restored (SHOW DATABASES, SHOW SCHEMAS and SHOW
+    TABLES in the Snowflake documentation).
+
+    Raises:
+        SnowflakeError: The query failed.
+    """
+    if kind.history and any(is_dropped_instance(row, proof) for row in await _query_history(query, kind, target)):
+        return True
+    for container, container_target in _containers(target):
+        if any(is_dropped_container(row, proof) for row in await _query_history(query, container, container_target)):
+            return True
+    return False
+
+
+def is_dropped_instance(row: Row, proof: OwnershipProof) -> bool:
+    """Return True if the row describes the owned object instance and it was dropped."""
+    return row.get("created_on") == proof.created_on and isinstance(row.get("dropped_on"), datetime)
+
+
+def is_dropped_container(row: Row, proof: OwnershipProof) -> bool:
+    """Return True if the row describes the container that held the object, and it was dropped with its contents.
+
+    The container must have existed when the proof of ownership was recorded.
+    """
+    created_on, dropped_on = row.get("created_on"), row.get("dropped_on")
+    return (
+        isinstance(created_on, datetime) and isinstance(dropped_on, datetime) and created_on <= proof.time < dropped_on
+    )
+
+
+def _containers(target: Target) -> Iterator[tuple[Kind, Target]]:
+    """Yield the object's containers, innermost first."""
+    for depth in range(len(target.parts) - 1, 0, -1):
+        kind = KINDS[("Database", "Schema")[depth - 1]]
+        yield kind, kind.target(target.parts[:depth])
+
+
+async def _query_history(query: QueryFunction, kind: Kind, target: Target) -> Sequence[Row]:
+    """Return the rows of all object instances with the target's name."""
+    try:
+        rows = await query(kind.build_show(target, history=True))
+    except SnowflakeError as error:
+        if error.error_class in _INCONCLUSIVE_ERRORS:
+            return ()
+        raise
+    return [row for row in rows if kind.matches_row(target, row)]
+
+
+@dataclass(frozen=True, slots=True)
+class Observer:
+    """Reads one object with a fixed login, role and query tag.
+
+    Attributes:
+        settings: Connection settings, with the role that runs the queries.
+        role: The role that owns and changes the object.
+        details: Detail queries to run in a deep observation.
+        spec: The object's spec, used to redact error messages. None if there is nothing to redact.
+    """
+
+    snowflake: SnowflakeClient
+    settings: ConnectionSettings
+    role: str
+    kind: Kind
+    target: Target
+    tag: QueryTag
+    details: frozenset[str] = frozenset()
+    spec: SnowflakeSpec | None = None
+
+    async def observe(self, depth: Depth, not_before: float | None = None) -> Observation | None:
+        """Observe the object, accepting cached rows read after `not_before`. Return None if it is not visible."""
+        try:
+            observed = await self.snowflake.observe(
+                self.settings, self.kind, self.target, depth, self.tag, details=self.details, not_before=not_before
+            )
+        except SnowflakeError as error:
+            error.redact_message(self._redact)
+            raise
+        if observed is None or not (observed.unreadable or observed.broken):
+            return observed
+        return replace(observed, unreadable=self._redact(observed.unreadable), broken=self._redact(observed.broken))
+
+    async def observe_or_absence(
+        self, depth: Depth, proof: OwnershipProof | None = None, *, not_before: float | None = None
+    ) -> Observation | Absence:
+        """Observe the object. If it is not visible, return whether its absence is proved.
+
+        Args:
+            proof: Proof of ownership of the expected object instance.
+            not_before: Monotonic time. Cached rows read after it are acceptable.
+        """
+        observed = await self.observe(depth, not_before)
+        if observed is None and self._query_is_complete:
+            return Absence.PROVED
+        return observed or await self._classify_absence(proof)
+
+    async def observe_ignoring_parent(self, proof: OwnershipProof | None = None) -> Observation | Absence:
+        """Like `observe_or_absence`, but tolerate an absent or invisible container."""
+        try:
+            return await self.observe_or_absence("deep" if self.kind.spared else "shallow", proof)
+        except SnowflakeError as error:
+            if error.error_class is not ErrorClass.MISSING:
+                raise
+        return await self._classify_absence(proof)
+
+    async def now(self) -> datetime:
+        """Return Snowflake's current time, with the same clock and precision as `created_on`."""
+        return await self.snowflake.current_time(self.settings, self.tag)
+
+    async def query(self, query: Sql) -> tuple[Row, ...]:
+        """Run a query and return its rows."""
+        return await self.snowflake.query(self.settings, query, self.tag)
+
+    async def can_see_all(self) -> bool:
+        """Return True if the role can see every object in the account, so that invisible means absent."""
+        return await self.snowflake.can_see_all_objects(self.settings, self.tag)
+
+    async def has_account_privilege(self, privilege: str) -> bool:
+        """Return True if the role has the account privilege, directly or by inheritance."""
+        return await self.snowflake.has_account_privilege(self.settings, frozenset({privilege}), self.tag)
+
+    def _redact(self, message: str) -> str:
+        """Remove quoted parts of the spec's confidential values from a Snowflake message."""
+        if self.spec is None:
+            return message
+        # A spec that cannot be rendered was never sent, so there is nothing to redact.
+        with suppress(InvalidName):
+            return diff.build_create(self.kind, self.target, self.spec).redact(message)
+        return message
+
+    @property
+    def _query_is_complete(self) -> bool:
+        """True if the query returns all rows. SHOW of objects omits those that the role cannot see."""
+        statements, binding = self.kind.filling, self.target.binding
+        return statements is not None and binding is not None and statements.show(binding).complete
+
+    async def _classify_absence(self, proof: OwnershipProof | None) -> Absence:
+        proved = (self.kind.shown_to_all_seeing and await self.can_see_all()) or (
+            proof is not None and await was_dropped(self.query, self.kind, self.target, proof)
+        )
+        return Absence.PROVED if proved else Absence.UNPROVED
+
+
+_NOT_VISIBLE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})
+
+_FUTURE_GRANT_SCOPES = (Scope.SCHEMA, Scope.DATABASE)
+"""Innermost first. Future grants in a schema override those in its database for the same object type ("GRANT
+<privileges>" and behavior change 1870 in the Snowflake documentation).
+"""
+
+
+async def future_owner(observer: Observer) -> str | None:
+    """Return the role that a future OWNERSHIP grant makes the owner of the object, regardless of its creator.
+
+    Return None if there is no such grant or the querying role cannot see it.
+    """
+    for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.level.value):
+        name = sql.identifier(*observer.target.parts[: level.value - 1])
+        query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)
+        with suppress(SnowflakeError):
+            if rows := [
+                row
+                for row in await observer.query(query)
+                if grant_statements.matches_future_type(observer.kind.object_type, row)
+            ]:
+                return next((str(row["grantee_name"]) for row in rows if row["privilege"] == "OWNERSHIP"), None)
+    return None
+
+
+async def with_owner(observer: Observer, observed: Observation) -> Observation:
+    """Add the owner to an observation that lacks it, using SHOW GRANTS.
+
+    SHOW does not return the owner of functions, integrations and network policies. The observation is returned
+    unchanged for a binding, or if the role cannot see the grants.
+
+    Raises:
+        SnowflakeError: The query failed for another reason.
+    """
+    if observed.owner is not None or observer.target.binding is not None:
+        return observed
+    object_type = sql.keywords(observer.kind.securable or observer.kind.object_type)
+    try:
+        rows = await observer.query(sql.sql("SHOW GRANTS ON {of} {name}", of=object_type, name=observer.target.name))
+    except SnowflakeError as error:
+        if error.error_class not in _NOT_VISIBLE_ERRORS:
+            raise
+        return observed
+    owners = [row["grantee_name"] for row in rows if row["privilege"] == "OWNERSHIP"]
+    return replace(observed, row={**observed.row, "owner": owners[0]}) if owners else observed

@@ -1,0 +1,198 @@
+"""Read-only checks before CREATE and DROP, and the statements that must accompany a DROP."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from freehold.api.reasons import Reason
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import DetachPlan, Step
+from freehold.snowflake.observer import grants
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.decide_deletion import blocked_by_foreign_attachments, blockers_to_check, drop_blocker
+from freehold.snowflake.planner.state import Absence, Blocked, ReconcileInput
+
+_CONTAINER_KINDS = ("Database", "Schema")
+"""Container kinds, outermost first."""
+
+
+def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
+    """Return the kinds of the containers that the spec gives by name, outermost first.
+
+    A container given by reference, and its own container, must exist because the referenced resource is ready.
+    """
+    parents = []
+    for name in reversed(_CONTAINER_KINDS[: kind.level.value - 1]):
+        if getattr(spec, f"{name.lower()}_ref", None) is not None:
+            break
+        parents.append(KINDS[name])
+    return tuple(reversed(parents))
+
+
+async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
+    """Check the containers that are given by name, and the object's prerequisite.
+
+    Return a blocker for the first one that is proved absent or is unsuitable. If absence cannot be proved, the CREATE
+    is attempted.
+
+    Raises:
+        SnowflakeError: A query failed for a reason that would also fail the CREATE.
+    """
+    for kind in parents_given_by_name(observer.kind, spec):
+        target = kind.target(observer.target.parts[: kind.level.value])
+        parent_observer = Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
+        if await _observe_if_permitted(parent_observer) is Absence.PROVED:
+            field = f"spec.{kind.name.lower()}"
+            return Blocked(
+                Reason.DEPENDENCY_NOT_READY,
+                f"{target} isn't there, so that {observer.target} can't be created: create it, correct {field}Name, "
+                f"or declare a {kind.name} and name that in {field}Ref",
+            )
+    return await _check_prerequisite(observer, spec)
+
+
+async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
+    if observer.kind.foundation is None:
+        return None
+    name, parts = observer.kind.foundation(observer.target, spec)
+    target = KINDS[name].target(parts)
+    observed = await _observe_if_permitted(
+        Observer(observer.snowflake, observer.settings, observer.role, KINDS[name], target, observer.tag)
+    )
+    for flag, description in observer.kind.unfit.items():
+        if isinstance(observed, Observation) and observed.row.get(flag) == "Y":
+            message = f"{target} is {description}: a {observer.kind.name} needs a standard one, so name another"
+            return Blocked(Reason.VALIDATION_FAILED, message)
+    return None
+
+
+async def missing_show_privilege(observer: Observer) -> Blocked | None:
+    """Block creation if the role lacks the privilege to see the new object, and so could not update or drop it."""
+    privilege = observer.kind.shown_with
+    if not privilege or await observer.has_account_privilege(privilege):
+        return None
+    return Blocked(
+        Reason.NOT_VISIBLE,
+        f"{observer.target} isn't created, since role {observer.role} wouldn't see it: run GRANT {privilege} ON "
+        f"ACCOUNT TO ROLE {sql.identifier(observer.role)}",
+        retryable=True,
+    )
+
+
+async def _observe_if_permitted(observer: Observer) -> Observation | Absence:
+    try:
+        return await observer.observe_ignoring_parent()
+    except SnowflakeError as error:
+        if error.error_class is not ErrorClass.PERMISSION:
+            raise
+        # The CREATE may still be allowed.
+        return Absence.UNPROVED
+
+
+async def check_contents(observer: Observer, subject: ReconcileInput, *, force: bool) -> Blocked | None:
+    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
+
+    Raises:
+        SnowflakeError: The contents cannot be listed.
+    """
+    blockers = blockers_to_check(observer.kind, force=force)
+    if not blockers:
+        return None
+    results = [(blocker, await list_blocking_objects(observer, blocker)) for blocker in blockers]
+    return drop_blocker(subject, results, complete=True) or drop_blocker(
+        subject, results, complete=await observer.can_see_all()
+    )
+
+
+async def list_blocking_objects(observer: Observer, blocker: DropBlocker) -> Sequence[str]:
+    """Return the display names of the objects that match a drop blocker.
+
+    Raises:
+        SnowflakeError: The objects cannot be listed.
+    """
+    return [blocker.name(row) for row in await _query_blocker(observer, blocker) if blocker.is_blocking(row)]
+
+
+async def _query_blocker(observer: Observer, blocker: DropBlocker) -> Sequence[Row]:
+    try:
+        return await observer.query(blocker.query(observer.target))
+    except SnowflakeError as error:
+        # An account that does not support the object type has no such objects.
+        if error.error_class is not ErrorClass.UNSUPPORTED:
+            raise
+        return ()
+
+
+def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Observation, *, force: bool) -> Sql:
+    """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
+    if reverted := grants.revert_spec(observer, spec):
+        return diff.build_create(observer.kind, observer.target, reverted)
+    return diff.build_drop(observer.kind, observer.target, observed.row, force=force)
+
+
+async def find_drop_blocker(
+    observer: Observer, subject: ReconcileInput, tracked: Collection[str], *, force: bool
+) -> Blocked | None:
+    """Return the reason a foreign attachment, a blocked transfer or the contents prevent the DROP, or None."""
+    if foreign := (await plan_detach(observer, tracked)).foreign:
+        return blocked_by_foreign_attachments(subject, foreign)
+    if isinstance(blocked := await _plan_revert(observer, subject.spec), Blocked):
+        return blocked
+    return await check_contents(observer, subject, force=force)
+
+
+async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> grants.RunningObject | Blocked | None:
+    reverted = grants.revert_spec(observer, spec)
+    return await grants.plan_transfer(observer, reverted) if reverted else None
+
+
+async def plan_drop(
+    observer: Observer, spec: SnowflakeSpec, observed: Observation, tracked: Collection[str], *, force: bool
+) -> list[Sql]:
+    """Return all statements needed to drop the object, in order.
+
+    Args:
+        tracked: Names of the fields that have been applied.
+        force: Drop the object with all its contents.
+
+    Raises:
+        SnowflakeError: The object's attachments or related objects cannot be read.
+    """
+    steps = await plan_suspension(observer, spec)
+    return [
+        *(each.statement for each in (await plan_detach(observer, tracked)).steps),
+        *(each.statement for each in steps if not each.resumes),
+        build_delete_statement(observer, spec, observed, force=force),
+        *(each.statement for each in steps if each.resumes),
+    ]
+
+
+async def plan_detach(observer: Observer, tracked: Collection[str]) -> DetachPlan:
+    """Plan the removal of attachments that must precede the DROP."""
+    kind = observer.kind
+    if kind.clear is None or kind.cleared not in tracked:
+        return DetachPlan()
+    (field,) = (each for each in kind.fields if each.name == kind.cleared)
+    rows = [
+        row for detail in field.property.details for row in await observer.query(kind.details[detail](observer.target))
+    ]
+    return kind.clear(observer.target, tuple(rows), tracked)
+
+
+async def plan_suspension(observer: Observer, spec: SnowflakeSpec) -> tuple[Step, ...]:
+    """Return the steps that suspend and resume related objects, or a running object that is transferred back."""
+    if isinstance(running_object := await _plan_revert(observer, spec), grants.RunningObject):
+        return Step(running_object.suspend), Step(running_object.resume, resumes=running_object.target)
+    kind = observer.kind
+    if kind.around_drop is None:
+        return ()
+    return kind.around_drop(observer.target, await observer.query(kind.details[kind.surroundings](observer.target)))

@@ -1,0 +1,1 @@
+"""Compare a spec with an observation, decide what to do and build the statements. Pure."""

@@ -1,0 +1,295 @@
+"""Pure decision logic for resources that are not being deleted."""
+
+from __future__ import annotations
+
+from freehold.api.reasons import Reason
+from freehold.snowflake.model.kind import NO_TIMESTAMP
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Change
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import diff, statements, validation
+from freehold.snowflake.planner.decide_deletion import retention_reason
+from freehold.snowflake.planner.state import (
+    MAX_UPDATE_ATTEMPTS,
+    RECONCILE_NOW,
+    Absence,
+    Blocked,
+    ClearIntent,
+    Create,
+    InSync,
+    NameTaken,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
+    Recreate,
+    ReportDrift,
+    Update,
+    blocked_in_flight,
+    format_diffs,
+    format_not_visible,
+    has_pending_create,
+    is_owned_by_role,
+    is_spec_change,
+    matches_ownership,
+    matches_pending_create,
+    visibility_hint,
+)
+
+_ADOPT_HINT = "Set managementPolicies.adoptionPolicy to adopt"
+
+_CORRECTABLE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
+_UNSAFE_CHANGES = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
+
+
+Decision = Observe | Create | RecordOwnership | Update | Recreate | ClearIntent | ReportDrift | InSync | Blocked
+
+
+def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
+    """Decide the next action for a resource. `observed` is None if Snowflake has not been queried yet."""
+    if blocked := check_paused(subject.spec):
+        return blocked
+    proof = subject.claim.evidence if subject.claim else None
+    observe_only = subject.spec.management_policies.observe_only
+    if subject.in_flight == "DROP":
+        return blocked_in_flight(subject)
+    if observed is None:
+        # The first CREATE needs no observation, because it fails if the name is taken. After an earlier attempt the
+        # object may exist. A binding must be observed because binding silently overwrites it.
+        attempted = subject.claim is not None and subject.claim.mark is not None
+        return Observe() if proof or observe_only or attempted or subject.target.binding else Create()
+    if observe_only:
+        return _decide_observe_only(subject, observed)
+    if isinstance(observed, NameTaken):
+        return _block_name_taken(subject)
+    if isinstance(observed, Absence):
+        return _decide_missing(subject, observed) if proof else Create()
+    if not observed.has_created_on:
+        return _block_unreadable(subject, observed)
+    if matches_ownership(proof, subject.kind, observed):
+        if subject.claim and subject.claim.intent:
+            # The object still exists and no statement is in flight.
+            return ClearIntent()
+        return _block_unreadable(subject, observed) if observed.unreadable else _decide_owned(subject, observed)
+    return _decide_ownership(subject, observed)
+
+
+def check_paused(spec: SnowflakeSpec) -> Blocked | None:
+    """Return a blocker if `spec.paused` is true, or None."""
+    return Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent") if spec.paused else None
+
+
+def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> InSync | Blocked:
+    if isinstance(observed, Observation):
+        return InSync()
+    return Blocked(
+        Reason.OBSERVE_ONLY, f"{format_not_visible(subject)}, and it is only observed. {visibility_hint(subject)}"
+    )
+
+
+def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Recreate | ReportDrift | InSync | Blocked:
+    if reason := subject.kind.disowned and subject.kind.disowned(observed):
+        return Blocked(Reason.UNUSABLE, f"{subject} {reason}")
+    diffs = _compute_diffs(subject, observed)
+    unsafe = tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
+    health_error = subject.kind.ailment(observed)
+    if (unsafe or health_error) and _force_new_pending(subject):
+        return _decide_recreate(subject, unsafe, health_error)
+    spec_changes = tuple(each for each in diffs if is_spec_change(subject, each))
+    if rejected := tuple(each for each in spec_changes if each.change in _UNSAFE_CHANGES):
+        return _block_unsafe_changes(subject, rejected)
+    detect_only = subject.spec.management_policies.drift_policy == "detect-only"
+    drift = (
+        ()
+        if detect_only
+        else tuple(each for each in diffs if each not in spec_changes and each.change in _CORRECTABLE_CHANGES)
+    )
+    to_apply = tuple(
+        each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
+    )
+    if not to_apply and health_error:
+        hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+        return Blocked(Reason.UNUSABLE, f"{subject} can't be used: {health_error}. To replace it, {hint}")
+    if not to_apply:
+        return ReportDrift(diffs) if diffs else _check_ready(subject, observed)
+    if subject.update_attempts >= MAX_UPDATE_ATTEMPTS:
+        return Blocked(
+            Reason.NOT_CONVERGING,
+            f"{subject}: {format_diffs(to_apply)}, also after {subject.update_attempts} updates. Something changes it back, or Snowflake "
+            "stores another value: align the manifest or find who changes it",
+            condition="Converging",
+        )
+    return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def _check_ready(subject: ReconcileInput, observed: Observation) -> InSync | Blocked:
+    unready = subject.kind.unready(observed)
+    return Blocked(Reason.DEPENDENCY_NOT_READY, f"{subject} {unready}") if unready else InSync()
+
+
+def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
+    """Return the external changes to an object that we own."""
+    proof = subject.claim.evidence if subject.claim else None
+    if not isinstance(observed, Observation) or observed.unreadable or not observed.has_created_on:
+        return ()
+    if not matches_ownership(proof, subject.kind, observed):
+        return ()
+    diffs = _compute_diffs(subject, observed)
+    return tuple(each for each in diffs if not is_spec_change(subject, each))
+
+
+def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[FieldDiff, ...]:
+    """Return the diffs, each with the operation that it needs in this account."""
+    kind, target, spec = subject.kind, subject.target, subject.spec
+    diffs = diff.diff_fields(kind, spec, observed, subject.tracked, subject.unsent)
+    return statements.with_recreate_fallback(
+        kind, target, spec, observed, diffs, unsupported=subject.create_or_alter_unsupported
+    )
+
+
+def _force_new_pending(subject: ReconcileInput) -> bool:
+    """Return True if force-new names this spec and has not been applied yet.
+
+    The annotation stays in the manifest, so later drift must not recreate the object a second time.
+    """
+    return subject.force_new_hash == subject.spec_hash and not _force_new_applied(subject)
+
+
+def _force_new_applied(subject: ReconcileInput) -> bool:
+    proof = subject.claim.evidence if subject.claim else None
+    return proof is not None and proof.force_new == subject.spec_hash
+
+
+def _decide_recreate(
+    subject: ReconcileInput, unsafe: tuple[FieldDiff, ...], health_error: str | None
+) -> Recreate | Blocked:
+    if reason := retention_reason(subject):
+        return Blocked(
+            Reason.IMMUTABLE_FIELD, f"{subject}: {format_diffs(unsafe) or health_error}. It isn't recreated: {reason}"
+        )
+    return blocked_in_flight(subject) if subject.in_flight else Recreate(unsafe)
+
+
+def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
+    """Block a spec change that requires recreation or loses data."""
+    if any(each.change is Change.RECREATE for each in rejected):
+        message = validation.format_recreate_denial(
+            (each.message_with_remedy for each in rejected),
+            subject.spec_hash,
+            already_applied=_force_new_applied(subject),
+        )
+        return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
+    details = ". ".join(each.message_with_remedy for each in rejected)
+    hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+    message = f"{subject}: {details}. Nothing is sent that would lose data. Change the manifest back, or {hint}"
+    return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
+
+
+def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordOwnership | Blocked:
+    """Decide about an existing object that the proof of ownership, if any, does not match."""
+    if matches_pending_create(subject, observed):
+        if is_owned_by_role(subject, observed):
+            return RecordOwnership("created")
+        owner = f"role {observed.owner}" if observed.owner else "another role"
+        return Blocked(
+            Reason.OWNED_BY_OTHER,
+            f"{subject} belongs to {owner}, not to {subject.role}: a future OWNERSHIP grant may have taken it at "
+            f"birth, or somebody else has put it there. GRANT OWNERSHIP on it to role {subject.role}, or use another "
+            "name",
+        )
+    replaced = subject.claim is not None and subject.claim.evidence is not None
+    if _should_adopt(subject) or _is_already_ours(subject, observed):
+        if observed.unreadable:
+            return _block_unreadable(subject, observed)
+        denial = subject.kind.adoptable(observed)
+        if denial is None:
+            return RecordOwnership("adopted")
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} can't be adopted: {denial}")
+    if replaced:
+        return Blocked(Reason.REPLACED, f"{subject} {_format_replaced(observed)}. {_ADOPT_HINT} to take it over")
+    owner = f", owned by role {observed.owner}" if observed.owner else ""
+    return Blocked(
+        Reason.RESOURCE_ALREADY_EXISTS,
+        f"{subject} exists already{owner}, and Freehold hasn't made it: it is left alone. Use another name, or set "
+        "managementPolicies.adoptionPolicy to adopt",
+    )
+
+
+def _format_replaced(observed: Observation) -> str:
+    if observed.created_on == NO_TIMESTAMP:
+        return "was set to something else, and not by Freehold: it is neither changed nor taken away"
+    created_on = observed.created_on.isoformat()
+    return f"was replaced by another object at {created_on}, which isn't Freehold's: it is neither altered nor dropped"
+
+
+def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked:
+    owner = f", owned by role {observed.owner}" if observed.owner else ""
+    return Blocked(
+        Reason.NOT_VISIBLE,
+        f"role {subject.role} sees that {subject} is there{owner}, and may read nothing of it: "
+        f"{observed.unreadable}. Grant the role the ownership, or a privilege on it",
+        retryable=True,
+    )
+
+
+def _block_name_taken(subject: ReconcileInput) -> Blocked:
+    claim, other_unique_fields = subject.claim, "".join(f", or its {field}" for field in subject.kind.also_unique)
+    if other_unique_fields:
+        return Blocked(
+            Reason.RESOURCE_ALREADY_EXISTS,
+            f"the name of {subject}{other_unique_fields}, is taken, a CREATE says, and {format_not_visible(subject)}. Choose others, or ask whose "
+            f"they are; once they are free, set the annotation {RECONCILE_NOW} to any new value",
+        )
+    if _should_adopt(subject) or (claim and (claim.evidence or has_pending_create(claim))):
+        return Blocked(
+            Reason.NOT_VISIBLE,
+            f"{format_not_visible(subject)}, but it exists: a CREATE says so. {visibility_hint(subject)}",
+        )
+    return Blocked(
+        Reason.RESOURCE_ALREADY_EXISTS,
+        f"the name of {subject} is taken by an object that role {subject.role} can't see, a CREATE says. Use another "
+        f"name, or ask its owner; once the name is free, set the annotation {RECONCILE_NOW} to any new value",
+    )
+
+
+def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:
+    policies, spec = subject.spec.management_policies, subject.spec
+    if subject.claim and subject.claim.intent:
+        # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
+        # deleted and created again.
+        return Create()
+    should_stop = spec.vanished_policy == "Stop" or (
+        spec.vanished_policy is None and (subject.kind.holds_data or policies.drift_policy == "detect-only")
+    )
+    if not should_stop:
+        return Create()
+    recreate_hint = "set vanishedPolicy to Recreate to have it made anew"
+    if observed is Absence.PROVED:
+        undrop = (
+            f"UNDROP {subject.kind.object_type} {subject.target.name} may bring it back, or "
+            if subject.kind.history
+            else ""
+        )
+        message = f"{subject} has disappeared from Snowflake: {undrop}{recreate_hint}"
+        return Blocked(Reason.VANISHED, message, condition="DriftDetected")
+    return Blocked(
+        Reason.NOT_VISIBLE,
+        f"{format_not_visible(subject)}: it may be gone. {visibility_hint(subject)}, or {recreate_hint}",
+    )
+
+
+def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if the binding currently points to our role, which may therefore replace it."""
+    statements, policies = subject.kind.filling, subject.spec.management_policies
+    if subject.claim and subject.claim.evidence and policies.drift_policy == "detect-only":
+        # It was transferred back to us externally, which is drift.
+        return False
+    return statements is not None and statements.free(observed.row, subject.role)
+
+
+def _should_adopt(subject: ReconcileInput) -> bool:
+    # A built-in name is adopted only once. An object that replaced ours is foreign, regardless of its name.
+    owned = subject.claim is not None and subject.claim.evidence is not None
+    is_builtin = not subject.kind.adopts.isdisjoint(subject.target.parts[-1:]) and not owned
+    return is_builtin or subject.spec.management_policies.adoption_policy == "adopt"

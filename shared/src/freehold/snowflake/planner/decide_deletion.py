@@ -1,0 +1,279 @@
+"""Pure decision logic for resources that are being deleted, including the drop limit and lockout protection."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Sequence
+from datetime import datetime, timedelta
+
+from freehold.api.reasons import Reason
+from freehold.claims.model import ClaimSpec
+from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.kube.objects import Object
+from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner.state import (
+    Absence,
+    Blocked,
+    Drop,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
+    Release,
+    TransferClaim,
+    TransferTarget,
+    blocked_in_flight,
+    format_diffs,
+    format_names,
+    format_not_visible,
+    format_resolve_all_grant,
+    has_pending_create,
+    is_owned_by_role,
+    matches_ownership,
+    matches_pending_create,
+    visibility_hint,
+)
+from freehold.snowflake.provider.config import (
+    CONFIRMED_UNTIL,
+    EXAMPLE_TIMESTAMP,
+    DeletionSettings,
+    deletions_confirmed_until,
+    invalid_confirmation,
+)
+
+
+def decide_deletion(
+    subject: ReconcileInput, observed: ObservedState | None
+) -> Observe | RecordOwnership | Drop | TransferClaim | Release | Blocked:
+    """Decide the next action for a resource that is being deleted.
+
+    Ownership is determined by the claim alone, which may be None. References, the ProviderConfig and permissions may no
+    longer exist. `observed` is None if Snowflake has not been queried yet.
+    """
+    claim, spec = subject.claim, subject.spec
+    if claim is None or (claim.evidence is None and not has_pending_create(claim)):
+        return Release(False, f"{subject} was never Freehold's: nothing is dropped")
+    if subject.in_flight == "DROP":
+        return blocked_in_flight(subject)
+    if subject.transfer_target and not subject.abandoned:
+        return _decide_transfer(subject, subject.transfer_target)
+    if reason := retention_reason(subject):
+        return Release(True, f"{subject} stays in Snowflake: {reason}")
+    if subject.invalid_annotation:
+        return Blocked(
+            Reason.DELETE_BLOCKED, f"{subject} may be meant to stay: {subject.invalid_annotation}. Correct or remove it"
+        )
+    if spec.paused:
+        return Blocked(Reason.DELETE_BLOCKED, f"{subject} isn't dropped while spec.paused is true: set it to false")
+    if subject.in_flight == "CREATE OR ALTER":
+        return blocked_in_flight(subject)
+    return Observe() if observed is None else _decide_drop(subject, claim, observed)
+
+
+def _decide_drop(
+    subject: ReconcileInput, claim: ClaimSpec, observed: ObservedState
+) -> RecordOwnership | Drop | Release | Blocked:
+    """Decide about an object that should be dropped, given its observed state."""
+    if isinstance(observed, Observation) and not observed.has_created_on:
+        observed = Absence.UNPROVED
+    if isinstance(observed, Observation):
+        statements = subject.kind.filling
+        if statements and statements.takes_back(subject.spec) and statements.free(observed.row, subject.role):
+            return Release(False, f"{subject} is role {subject.role}'s already")
+        if matches_ownership(claim.evidence, subject.kind, observed):
+            reason = subject.kind.spared and subject.kind.spared(observed)
+            return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
+        if matches_pending_create(subject, observed) and is_owned_by_role(subject, observed):
+            return RecordOwnership("created")
+    if observed is not Absence.UNPROVED and subject.in_flight and has_pending_create(claim):
+        return blocked_in_flight(subject)
+    if isinstance(observed, Observation):
+        return Release(False, f"{subject} is another object of the same name by now: nothing is dropped")
+    if observed is Absence.PROVED:
+        return Release(False, f"{subject} is gone already")
+    return Blocked(
+        Reason.NOT_VISIBLE,
+        f"{format_not_visible(subject)}, so that it can't be told whether it still exists. {visibility_hint(subject)}",
+        retryable=True,
+    )
+
+
+def _decide_transfer(subject: ReconcileInput, transfer_target: TransferTarget) -> TransferClaim | Blocked:
+    if transfer_target.ready:
+        return TransferClaim(transfer_target.holder)
+    # The message does not say which cause applies, to avoid revealing resources in other namespaces.
+    return Blocked(
+        Reason.DELETE_BLOCKED,
+        f"{subject} is to be handed over to {transfer_target.holder}, which isn't there, or doesn't stand for the same object: "
+        f"apply it, or remove the annotation {TRANSFER_ANNOTATION} to have the deletionPolicy decide",
+        retryable=True,
+    )
+
+
+def check_children(subject: ReconcileInput, children: Sequence[str]) -> Blocked | None:
+    """Block the drop while `children`, the resources whose objects are inside this one, still exist."""
+    if not children:
+        return None
+    return Blocked(
+        Reason.DELETE_BLOCKED,
+        f"{subject} holds the objects of {format_names(children)}: delete these first, then it is dropped",
+    )
+
+
+def blockers_to_check(kind: Kind, *, force: bool) -> tuple[DropBlocker, ...]:
+    """Return the drop blockers to check before a DROP. `force` omits the forceable ones."""
+    return tuple(each for each in kind.content if not (each.enforced_by_snowflake or (force and each.forceable)))
+
+
+def blocked_in_use(target: Target, blocker: DropBlocker, names: Sequence[str]) -> Blocked:
+    """Return the blocker for a DROP that Snowflake rejects because the named objects use the target."""
+    return Blocked(
+        Reason.DELETE_BLOCKED, f"{target} is in use by {format_names(names)}: {blocker.remedy}", retryable=True
+    )
+
+
+def blocked_by_foreign_attachments(subject: ReconcileInput, names: Sequence[str]) -> Blocked:
+    """Return the blocker for an object that cannot be dropped until others remove the named attachments."""
+    return Blocked(
+        Reason.DELETE_BLOCKED,
+        f"{subject} has {format_names(names)} on it, which others have set: take it off, then it is dropped",
+        retryable=True,
+    )
+
+
+def drop_blocker(
+    subject: ReconcileInput, results: Sequence[tuple[DropBlocker, Sequence[str]]], *, complete: bool
+) -> Blocked | None:
+    """Return the reason the object cannot be dropped, or None.
+
+    Args:
+        results: Each checked blocker with the names of the objects that it found.
+        complete: The role can see every object, so the results are exhaustive.
+    """
+    force_hint = f', or set the annotation freehold.dev/force-destroy: "true" to drop {subject} with all that is inside'
+    for blocker, names in results:
+        if names:
+            return Blocked(
+                Reason.DELETE_BLOCKED,
+                f"{subject} holds {format_names(names)}: {blocker.remedy}{force_hint if blocker.forceable else ''}",
+                retryable=True,
+            )
+    if not complete and not all(blocker.complete for blocker, _ in results):
+        return Blocked(
+            Reason.DELETE_BLOCKED,
+            f"role {subject.role} can't see whether {subject} is empty: run {format_resolve_all_grant(subject)}{force_hint}",
+            retryable=True,
+        )
+    return None
+
+
+def blocked_revoke_ineffective(target: Target, role: str, observed: Observation) -> Blocked:
+    """Return the blocker for a grant that still exists after our role revoked it."""
+    return Blocked(
+        Reason.DELETE_BLOCKED,
+        f"{target} is still there after its REVOKE{format_grantors(observed)}: role {role} takes back only what it has granted "
+        "itself. Have its grantor, or a role with MANAGE GRANTS, revoke it",
+    )
+
+
+def also_revoked(role: str, observed: Observation, *, manages_grants: bool) -> str:
+    """Return a message suffix if a REVOKE also removes grants made by other roles, as it does with MANAGE GRANTS."""
+    grantors = observed.row.get("granted_by")
+    if not grantors or grantors == role or not manages_grants:
+        return ""
+    return f". With MANAGE GRANTS, role {role} takes back what every grantor has granted, who is {grantors}"
+
+
+def format_grantors(observed: Observation) -> str:
+    """Return a message suffix that lists the grantors, or an empty string."""
+    grantors = observed.row.get("granted_by")
+    return f", granted by {grantors}" if grantors else ""
+
+
+def retention_reason(subject: ReconcileInput) -> str | None:
+    """Return the reason the object must stay in Snowflake, or None."""
+    claim, spec = subject.claim, subject.spec
+    statements, binding = subject.kind.filling, subject.target.binding
+    if statements and binding and statements.empty(binding, False) is None and not statements.takes_back(spec):
+        return "it can only be given to somebody else"
+    if subject.abandoned:
+        return "an annotation of its resource, or of the ProviderConfig, abandons it"
+    if spec.deletion_policy == "Orphan":
+        return "deletionPolicy is Orphan"
+    if spec.deletion_policy is None and subject.orphan_by_default:
+        return "deletionPolicy isn't set, and the ProviderConfig's deletion.default is Orphan"
+    if spec.management_policies.observe_only:
+        return "it is only observed"
+    adopted = claim is not None and claim.evidence is not None and claim.evidence.how == "adopted"
+    if adopted and subject.kind.holds_data and spec.deletion_policy is None:
+        return "it was adopted and holds data, and deletionPolicy: Delete isn't written out"
+    return None
+
+
+def check_update_lockout(
+    kind: Kind, target: Target, diffs: Iterable[FieldDiff], user: str, fingerprint: str | None
+) -> Blocked | None:
+    """Block an update that would lock Freehold out of the account.
+
+    Args:
+        user: Exact name of the user that the ProviderConfig logs in as.
+        fingerprint: Fingerprint of the login key, or None if no key is used.
+    """
+    if kind.locks_out is None or target.parts[-1] != user:
+        return None
+    locking = [each for each in diffs if kind.locks_out(each, fingerprint)]
+    if not locking:
+        return None
+    remedy = "change how the ProviderConfig logs in first, or change the manifest back"
+    message = f"{target}: {format_diffs(locking)}. Freehold logs in as this user, and would lock itself out: {remedy}"
+    return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
+
+
+def check_drop_lockout(kind: Kind, target: Target, users: Container[str | None]) -> Blocked | None:
+    """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
+    if kind.locks_out is None or target.parts[-1] not in users:
+        return None
+    message = f"a ProviderConfig logs in as {target}: have it log in as another user first, or delete it"
+    return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)
+
+
+_HOUR = timedelta(hours=1)
+
+
+def hourly_drop_limit(config: Object) -> int | None:
+    """Return the maximum number of drops per hour of objects that hold data, or None for no limit."""
+    return DeletionSettings.model_validate(config.spec.get("deletion") or {}).max_per_hour
+
+
+def check_drop_limit(config: Object, now: datetime, *, pending: int = 0) -> Blocked | None:
+    """Return a blocker if the ProviderConfig's hourly drop limit is reached and not overridden, or None.
+
+    Args:
+        now: The API server's time.
+        pending: Number of planned drops that precede this one.
+    """
+    limit, until = hourly_drop_limit(config), deletions_confirmed_until(config.annotations)
+    if limit is None or len(recent_drops(config, now)) + pending < limit or (until is not None and now < until):
+        return None
+    invalid_note = f" (it is {text!r} now)" if (text := invalid_confirmation(config.annotations)) else ""
+    rule = (
+        f"no more than {limit} of the objects that hold data be dropped in an hour, and that many were. It goes on by "
+        "itself when the hour has room again; to go on at once"
+        if limit
+        else "no object that holds data be dropped without a confirmation. To go on"
+    )
+    return Blocked(
+        Reason.DELETE_BLOCKED,
+        f"ProviderConfig {config.namespace}/{config.name} lets {rule}, set the annotation {CONFIRMED_UNTIL} of the "
+        f"ProviderConfig to a time to come, as {EXAMPLE_TIMESTAMP}{invalid_note}",
+        retryable=True,
+    )
+
+
+def recent_drops(config: Object, now: datetime) -> list[datetime]:
+    """Return the times of the drops in the past hour, oldest first."""
+    times = map(datetime.fromisoformat, config.status.get("recentDrops") or ())
+    return [each for each in times if now - each < _HOUR]

@@ -1,0 +1,373 @@
+"""Pure comparison of a spec with an observation or with an earlier spec, for all kinds.
+
+An unset field is unmanaged and is neither sent nor compared. A field that was applied and then removed is reset with
+its own strategy.
+
+Write-only fields, such as the start of a sequence, appear only in CREATE and are never returned by Snowflake. They are
+compared with the last applied hash. Removing one leaves the object unchanged.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from freehold.base import sql
+from freehold.base.identifiers import InvalidName, needs_quotes
+from freehold.base.sql import Sql
+from freehold.base.text import truncate_middle
+from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
+from freehold.snowflake.model.property import (
+    FOREIGN_VALUE_REMEDY,
+    Change,
+    ClausePosition,
+    Property,
+    SpecField,
+    Target,
+    item_attributes,
+    tracked_value_name,
+    tracked_values,
+    values_to_compare,
+)
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.hashes import field_hashes
+from freehold.snowflake.planner.state import ReconcileInput
+
+
+def diff_write_only_fields(
+    kind: Kind, spec: SnowflakeSpec, tracked: Collection[str], unsent: Collection[str]
+) -> Iterator[FieldDiff]:
+    """Yield diffs for write-only fields that changed since creation. Untracked fields are skipped."""
+    for path, name in hashes.write_only_markers(kind, spec).items():
+        read, _ = kind.unseen[path]
+        changed = name not in tracked and any(each.partition("=")[0] == name.partition("=")[0] for each in tracked)
+        if changed and name in unsent and read(spec) is not None:
+            message = "isn't what the object was created with"
+            yield FieldDiff(
+                _write_only_field(path), read(spec), UNKNOWN, Change.RECREATE, message=message, causes=(name,)
+            )
+
+
+def write_only_changes(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec
+) -> Iterator[tuple[SpecField, object, object]]:
+    """Yield (field, old value, new value) for each write-only field that differs between two specs."""
+    before, after = hashes.write_only_markers(kind, old), hashes.write_only_markers(kind, new)
+    for path, (read, _) in kind.unseen.items():
+        if read(new) is not None and before[path] != after[path]:
+            yield _write_only_field(path), read(old), read(new)
+
+
+def _write_only_field(path: str) -> SpecField:
+    return SpecField(path, path, Property(change=Change.RECREATE))
+
+
+def build_create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
+    """Build the CREATE statement, or the bind statement for a binding.
+
+    OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
+
+    Args:
+        or_alter: Build CREATE OR ALTER, to update an object that we already own.
+
+    Raises:
+        InvalidName: A field contains an invalid name.
+    """
+    if kind.filling and target.binding:
+        return kind.filling.fill(target.binding, spec)
+    clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
+    if kind.create_prefix and (prefix := kind.create_prefix(spec)):
+        clauses[ClausePosition.BEFORE_TYPE].append(prefix)
+    for field in kind.fields:
+        if clause := _create_clause(field, spec, or_alter=or_alter):
+            clauses[field.property.position].append(clause)
+    elements = clauses[ClausePosition.ELEMENTS]
+    if kind.create_words:
+        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.create_words))
+    if kind.introduction and clauses[ClausePosition.PROPERTIES]:
+        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.introduction))
+    return sql.join(
+        (
+            sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
+            *clauses[ClausePosition.BEFORE_TYPE],
+            target.type,
+            target.bare_name,
+            *([sql.sql("({all})", all=sql.join(elements, ", "))] if elements or kind.arguments else ()),
+            *clauses[ClausePosition.AFTER_NAME],
+            *clauses[ClausePosition.PROPERTIES],
+            *clauses[ClausePosition.AFTER_PROPERTIES],
+            *clauses[ClausePosition.END],
+        )
+    )
+
+
+def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
+    """Verify that the spec's fields can be rendered in CREATE.
+
+    Args:
+        before: An already verified spec. Unchanged fields are skipped.
+
+    Raises:
+        InvalidName: A field contains an invalid name.
+    """
+    for field in kind.fields:
+        if before is None or field.value(spec) != field.value(before):
+            _create_clause(field, spec)
+
+
+def _create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
+    prop, value = field.property, field.value(spec)
+    if value is None or not prop.allowed_in_create(or_alter=or_alter):
+        return None
+    try:
+        return prop.create_clause(value, or_alter=or_alter)
+    except InvalidName as error:
+        raise InvalidName(f"spec.{field.name}: {error}") from error
+
+
+def create_privilege(kind: Kind) -> str:
+    """Return the privilege on the container that is needed to create an object of this kind.
+
+    Source: "Access control privileges" in the Snowflake documentation.
+    """
+    # All integration types share one privilege.
+    return f"CREATE {'INTEGRATION' if kind.object_type.endswith(' INTEGRATION') else kind.object_type}"
+
+
+def build_create_grant(kind: Kind, target: Target, role: str) -> Sql:
+    """Build the GRANT that allows the role to create the object."""
+    return sql.sql(
+        "GRANT {privilege} ON {container} TO ROLE {role}",
+        privilege=sql.keywords(create_privilege(kind)),
+        container=kind.container_clause(target),
+        role=sql.identifier(role),
+    )
+
+
+def build_drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
+    """Build the DROP statement, or the unbind statement for a binding.
+
+    IF EXISTS is never used, because its success proves nothing.
+
+    Args:
+        row: The SHOW row. May be None for a binding that is unbound regardless of its value.
+        force: Allow the statement to change dependent objects.
+    """
+    if kind.filling and target.binding:
+        binding = kind.filling.named(target.binding, row) if row else target.binding
+        if (statement := kind.filling.empty(binding, force)) is None:
+            raise ValueError(f"nothing empties {binding}")
+        return statement
+    restrict = sql.keywords(" RESTRICT" if kind.restricts and not force else "")
+    return sql.sql("DROP {type} {name}{restrict}", type=target.type, name=target.name, restrict=restrict)
+
+
+def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dict[str, str]:
+    """Return the formatted effective values of unmanaged fields that only a deep observation reads."""
+    shallow = Observation(observation.row)
+    values: dict[str, str] = {}
+    for field in kind.fields:
+        prop = field.property
+        queried = observation.details is not None and observation.details.keys() >= set(prop.details)
+        if not prop.managed or prop.diff or not queried or field.value(spec) is not None:
+            continue
+        value = prop.read(observation)
+        if isinstance(prop.read(shallow), Unknown) and not isinstance(value, Unknown) and value is not None:
+            text = value if isinstance(value, str) and not prop.secret else prop.format_value(value)
+            values[field.name] = truncate_middle(text, MAX_STATUS_VALUE_BYTES)
+    return values
+
+
+def read_outputs(kind: Kind, observation: Observation) -> dict[str, str]:
+    """Return the kind's status outputs from a deep observation."""
+    values = {name: read(observation) for name, read in kind.outputs.items()}
+    return {name: str(value) for name, value in values.items() if value and not isinstance(value, Unknown)}
+
+
+def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
+    """Return the detail queries needed for fields that are set or tracked, and for the adoption check."""
+    in_use = {*field_hashes(kind, spec), *tracked}
+    queries = frozenset(
+        detail for field in kind.fields if field.name in in_use for detail in _field_detail_queries(field, in_use)
+    )
+    return queries | kind.adoption_details if spec.management_policies.adoption_policy == "adopt" else queries
+
+
+def _field_detail_queries(field: SpecField, in_use: Collection[str]) -> Iterator[str]:
+    """Yield the field's detail queries, plus those of the item attributes that are in use."""
+    yield from field.property.details
+    for attribute in item_attributes(field):
+        suffix = f"].{attribute.name}"
+        if attribute.property.details and any(
+            name.startswith(f"{field.name}[") and name.endswith(suffix) for name in in_use
+        ):
+            yield from attribute.property.details
+
+
+def diff_fields(
+    kind: Kind,
+    spec: SnowflakeSpec,
+    observation: Observation,
+    tracked: Collection[str],
+    unsent: Collection[str] = (),
+) -> tuple[FieldDiff, ...]:
+    """Return the diffs of all managed fields. Values that were not observed are not compared.
+
+    Args:
+        tracked: Names of the fields that have been applied. Those no longer in the spec are reset.
+        unsent: Names of the fields whose current value may not have been applied yet.
+    """
+    diffs: list[FieldDiff] = []
+    managed = (field for field in kind.fields if field.property.managed)
+    for field, value in (pair for parent in managed for pair in values_to_compare(parent, spec, tracked)):
+        prop = field.property
+        observed = prop.read(observation)
+        if prop.diff is not None:
+            if not isinstance(observed, Unknown) and (value is not None or field.name in tracked):
+                diffs.extend(FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, tracked))
+        elif value is not None:
+            desired = prop.codec.canonical(value)
+            if _differs(field, value, observed, tracked, unsent):
+                relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
+                diff = FieldDiff(field, desired, relevant, prop.change_between(observed, desired))
+                diffs.append(_report_only_if_foreign(diff, tracked))
+        elif field.name in tracked and field.name not in kind.void(spec) and _needs_reset(field, observed, tracked):
+            diffs.append(FieldDiff(field, None, observed, prop.change_between(observed, prop.effective_value(None))))
+    return (*diffs, *diff_write_only_fields(kind, spec, tracked, unsent))
+
+
+def _needs_reset(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
+    """Return True if removing the field from the spec requires a statement."""
+    prop = field.property
+    # UNSET also clears a value that equals the default, but CREATE OR ALTER would change nothing.
+    is_default = (
+        prop.change is Change.CREATE_OR_ALTER and prop.server_default is not None and observed == prop.server_default
+    )
+    return not (prop.reset.keep or is_default or _has_foreign_value(field, observed, tracked))
+
+
+def _has_foreign_value(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
+    """Return True if a shared field has a value that this resource did not apply."""
+    if not field.property.shared or observed is None:
+        return False
+    return isinstance(observed, Unknown) or tracked_value_name(field.name, field.property, observed) not in tracked
+
+
+def _report_only_if_foreign(diff: FieldDiff, tracked: Collection[str]) -> FieldDiff:
+    if not _has_foreign_value(diff.field, diff.observed, tracked):
+        return diff
+    return replace(diff, change=Change.REPORT_ONLY, remedy=FOREIGN_VALUE_REMEDY)
+
+
+def _has_removed_parts(field: SpecField, value: object, tracked: Collection[str]) -> bool:
+    """Return True if an applied part of a still-managed value was removed from the spec."""
+    sent = {name for name in tracked if name.startswith(f"{field.name}.")}
+    return bool(sent) and not sent <= {name for name, _ in tracked_values(field, value)}
+
+
+def _differs(field: SpecField, value: Any, observed: Any, tracked: Collection[str], unsent: Collection[str]) -> bool:
+    codec = field.property.codec
+    if isinstance(observed, Unknown):
+        return field.property.sent_on_change and field.name in unsent
+    if field.property.sent_on_change and observed is not None and field.name not in unsent:
+        return False
+    return not codec.matches(codec.canonical(value), observed) or _has_removed_parts(field, value, tracked)
+
+
+def fields_not_in_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
+    """Return the set fields that CREATE omits and that are sent only on spec changes."""
+    return frozenset(
+        field.name
+        for field in kind.fields
+        if field.property.sent_on_change and not field.property.create and field.value(spec) is not None
+    )
+
+
+def changes_requiring_recreate(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec
+) -> tuple[tuple[SpecField, object, object], ...]:
+    """Return (field, old value, new value) for each spec change that requires recreating the object."""
+    changes: list[tuple[SpecField, object, object]] = []
+    # References are not resolved here, so skip the fields that they resolve to.
+    resolved_fields = {
+        field.property.resolves_to
+        for field in kind.fields
+        for spec in (old, new)
+        if getattr(spec, field.attribute) is not None
+    }
+    for field in kind.fields:
+        prop, before, after = field.property, field.value(old), field.value(new)
+        if before == after or field.attribute in resolved_fields:
+            continue
+        if prop.diff is not None:
+            changes.extend(_item_changes_requiring_recreate(field, old, new))
+            continue
+        unmanaged = after is None and prop.reset.keep
+        effective = prop.canonical(prop.effective_value(before)), prop.canonical(prop.effective_value(after))
+        if not unmanaged and effective[0] != effective[1] and prop.change_between(*effective) is Change.RECREATE:
+            changes.append((field, before, after))
+    reported = {field.name for field, *_ in changes}
+    return (
+        *changes,
+        *(field for field in write_only_changes(kind, old, new) if field[0].name.partition(".")[0] not in reported),
+    )
+
+
+def _item_changes_requiring_recreate(
+    field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec
+) -> Iterator[tuple[SpecField, object, object]]:
+    for diff in _diff_items_between_specs(field, old, new):
+        if diff.change is Change.RECREATE:
+            yield replace(field, name=diff.name), diff.observed, diff.desired
+
+
+def _diff_items_between_specs(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
+    """Diff a list field between two specs, treating the old spec as the observed state."""
+    before, prop = field.value(old), field.property
+    tracked = frozenset(dict(tracked_values(field, before))) if before is not None else frozenset()
+    observed = prop.codec.canonical(before if before is not None else ())
+    for item in prop.diff(new, observed, tracked) if prop.diff else ():
+        yield FieldDiff.from_item(field, item)
+
+
+def no_op_changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+    """Return a message for each spec change that will not result in a statement."""
+    return tuple(
+        diff.message_with_remedy
+        for field in kind.fields
+        if field.property.diff is not None and field.value(old) != field.value(new)
+        for diff in _diff_items_between_specs(field, old, new)
+        if diff.change in (Change.DESTRUCTIVE, Change.REPORT_ONLY)
+    )
+
+
+def spec_warnings(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+    """Return warnings about a spec that is valid but probably unintended."""
+    name = getattr(spec, "name", None)
+    quoting = (
+        (f"spec.name {name!r} is stored as written: people must put it in double quotes in their SQL",)
+        if isinstance(name, str) and needs_quotes(name)
+        else ()
+    )
+    return (*quoting, *kind.advice(spec))
+
+
+def with_spec_changes(
+    subject: ReconcileInput, tracked: Mapping[str, str] | None, applied: Mapping[str, str]
+) -> ReconcileInput:
+    """Return the reconcile input with the fields that changed since the spec was last applied.
+
+    Args:
+        tracked: Value hashes of the applied fields, from the status. None if they are unknown.
+        applied: Value hashes of the current spec, from `field_hashes`.
+    """
+    # A restore from backup loses the status. Every diff then counts as drift, so that detect-only is honored.
+    changed = hashes.changed_fields(tracked, applied) if tracked is not None else frozenset[str]()
+    resend_all = tracked is None and subject.spec.management_policies.drift_policy == "correct"
+    return replace(
+        subject, tracked=tracked or {}, changed=changed, unsent=frozenset(applied) if resend_all else changed
+    )

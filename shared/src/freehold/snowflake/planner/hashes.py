@@ -1,0 +1,103 @@
+"""Hashes of specs and field values, used to distinguish spec changes from drift."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+import orjson
+
+from freehold.api.model import Model
+from freehold.base.identity import digest
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Property, SpecField, tracked_values
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+_FIELD_HASH_LENGTH = 8
+"""Length of a field hash, in characters. 40 bits are enough to distinguish two values of one field."""
+
+
+def spec_hash(kind: Kind, spec: SnowflakeSpec) -> str:
+    """Return the hash of the spec's object fields, as the user wrote them.
+
+    References are hashed unresolved, so the result depends only on the spec. The provider and policies are excluded.
+    """
+    return _hash({each.name: value for each in kind.fields if (value := getattr(spec, each.attribute)) is not None})
+
+
+def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
+    """Return a short hash for each managed field and list item that the spec sets. References must be resolved."""
+    return dict.fromkeys(write_only_markers(kind, spec).values(), "created") | {
+        name: _hash(part)[:_FIELD_HASH_LENGTH]
+        for each in kind.fields
+        if each.property.managed and (value := each.value(spec)) is not None
+        for name, part in tracked_values(each, value)
+    }
+
+
+def write_only_markers(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
+    """Return the tracked name of each write-only field by path, such as `created:start=<short hash>`."""
+    values = {
+        path: default if (value := read(spec)) is None else value for path, (read, default) in kind.unseen.items()
+    }
+    return {path: f"created:{path}={_hash(value)[:_FIELD_HASH_LENGTH]}" for path, value in values.items()}
+
+
+def observed_value_hash(kind: Kind, observation: Observation) -> str | None:
+    """Return the hash of a binding's observed value, or None if the kind is identified by its creation time."""
+    return _hash_values([(each.property, each.property.read(observation)) for each in _value_fields(kind)])
+
+
+def desired_value_hash(kind: Kind, spec: SnowflakeSpec) -> str | None:
+    """Return the hash of a binding's desired value, or None if the kind is identified by its creation time.
+
+    The spec's references must be resolved.
+    """
+    return _hash_values(
+        [(each.property, each.property.canonical(getattr(spec, each.attribute))) for each in _value_fields(kind)]
+    )
+
+
+def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
+    """Return the hash of the canonical values of a binding's fields, or None if it has no such fields."""
+    serialized = [
+        {"unknown": True} if value is UNKNOWN else None if value is None else field.codec.serialize(value)
+        for field, value in values
+    ]
+    return _hash(serialized) if values else None
+
+
+def _value_fields(kind: Kind) -> tuple[SpecField, ...]:
+    """Return the fields that define a binding's value."""
+    names = kind.filling.value if kind.filling else ()
+    return tuple(each for each in kind.fields if each.attribute in names)
+
+
+def applied_hash(values: Mapping[str, str]) -> str:
+    """Return one hash over the result of `field_hashes`."""
+    return _hash(values)
+
+
+def changed_fields(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[str]:
+    """Return the names that were changed, added or removed between two results of `field_hashes`."""
+    return frozenset(name for name in before.keys() | after.keys() if before.get(name) != after.get(name))
+
+
+def _hash(value: object) -> str:
+    """Return the hash of a JSON value or a model.
+
+    These hashes are stored in claims and statuses, so they must not depend on Python names or on the release.
+
+    Raises:
+        TypeError: The value contains an object without an explicit serialization, such as a dataclass.
+    """
+    options = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
+    return digest(orjson.dumps(value, default=_serialize, option=options).decode())
+
+
+def _serialize(value: object) -> object:
+    if isinstance(value, Model):
+        # Defaults are omitted so that a new optional field changes no hash. With serialize_as_any, the version of a
+        # Secret is included at any depth.
+        return value.model_dump(mode="json", by_alias=True, exclude_defaults=True, serialize_as_any=True)
+    raise TypeError(f"{type(value).__name__} has no stable serialization")

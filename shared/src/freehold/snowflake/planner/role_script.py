@@ -1,0 +1,152 @@
+"""Generator for the SQL script that creates a least-privilege role for Freehold.
+
+The role owns the objects that it creates and can alter, grant and drop them without further privileges. It needs
+explicit privileges on objects of other roles ("Access control privileges" in the Snowflake documentation).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.planner import diff
+
+
+class AbsenceProof(StrEnum):
+    """Method by which the role proves that an object is absent, which is required to finalize a deleted resource."""
+
+    RESOLVE_ALL = "resolve-all"
+    MANAGE_GRANTS = "manage-grants"
+    NONE = "none"
+
+
+_TRADE_OFFS = {
+    AbsenceProof.RESOLVE_ALL: (
+        "RESOLVE ALL shows the role every object of the account, and nothing in it: what it doesn't see is gone.",
+        "It costs that the names of all objects are known to it.",
+    ),
+    AbsenceProof.MANAGE_GRANTS: (
+        "MANAGE GRANTS shows the role every object of the account, and has it grant and revoke anything to and from",
+        "anybody. It takes that to declare privileges on the account, on what others own, and who owns what.",
+        "It costs that the role is as good as SECURITYADMIN, and that its REVOKE takes away what all have granted.",
+    ),
+    AbsenceProof.NONE: (
+        "The role sees only what it has a privilege on, so that what is gone looks like what is hidden from it.",
+        "It costs that a resource whose object isn't seen stays, as NotVisible, until somebody grants a privilege or",
+        "sets freehold.dev/abandon-on-delete, and that a database is dropped by freehold.dev/force-destroy alone.",
+        "Nor can it assign a role to one that it doesn't see, such as SYSADMIN.",
+    ),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptGrant:
+    """A GRANT statement of the script.
+
+    Attributes:
+        purpose: Printed as a comment after the statement.
+    """
+
+    statement: Sql
+    purpose: str = ""
+
+
+def required_grants(
+    kinds: Iterable[Kind],
+    role: str,
+    absence: AbsenceProof,
+    *,
+    databases: Sequence[str] = (),
+    schemas: Sequence[tuple[str, str]] = (),
+    warehouse: str | None = None,
+) -> Iterator[ScriptGrant]:
+    """Yield the grants that the role needs to manage the given kinds. All names are case-sensitive.
+
+    Args:
+        databases: Databases owned by other roles in which the role creates objects.
+        schemas: (database, schema) pairs owned by other roles in which the role creates objects.
+        warehouse: Warehouse that the role's sessions use.
+    """
+    selected_kinds = tuple(kinds)
+    for privilege, purpose in _privilege_purposes(selected_kinds).items():
+        yield ScriptGrant(build_account_grant((privilege,), role), purpose)
+    if absence is not AbsenceProof.NONE:
+        privilege = absence.value.replace("-", " ").upper()
+        yield ScriptGrant(build_account_grant((privilege,), role), "proof that something is gone")
+    if warehouse is not None:
+        securable = sql.sql("WAREHOUSE {name}", name=sql.identifier(warehouse))
+        yield ScriptGrant(_build_grant(("USAGE",), securable, role), "to ask where tags and policies are set")
+    for database in dict.fromkeys((*databases, *(schema[0] for schema in schemas))):
+        create_privileges = _create_privileges(selected_kinds, Scope.DATABASE) if database in databases else ()
+        yield ScriptGrant(
+            _build_grant(("USAGE", *create_privileges), sql.sql("DATABASE {name}", name=sql.identifier(database)), role)
+        )
+    for schema in schemas:
+        securable = sql.sql("SCHEMA {name}", name=sql.identifier(*schema))
+        yield ScriptGrant(_build_grant(("USAGE", *_create_privileges(selected_kinds, Scope.SCHEMA)), securable, role))
+
+
+def render_script(
+    statements: Iterable[ScriptGrant], role: str, absence: AbsenceProof, user: str | None = None
+) -> Iterator[str]:
+    """Yield the lines of the script. If `user` is given, the role is granted to that user."""
+    role_name = sql.identifier(role)
+    yield "-- The role that Freehold works as. Run this as ACCOUNTADMIN, who alone may grant some of it; again at will."
+    yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
+    yield f"CREATE ROLE IF NOT EXISTS {role_name};"
+    for grant in statements:
+        yield f"{grant.statement};" + (f" -- {grant.purpose}" if grant.purpose else "")
+    yield "-- Whoever has SYSADMIN may do with what Freehold makes as Freehold may."
+    yield f"GRANT ROLE {role_name} TO ROLE SYSADMIN;"
+    if user is not None:
+        yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
+
+
+def build_account_grant(privileges: Sequence[str], role: str) -> Sql:
+    """Build the statement that grants account privileges to a role."""
+    return _build_grant(privileges, sql.keywords("ACCOUNT"), role)
+
+
+def required_account_privileges(kind: Kind) -> frozenset[str]:
+    """Return the account privileges that a kind needs regardless of which fields are set."""
+    return frozenset(privilege for privilege, _ in _account_privileges(kind) if not kind.privileges.get(privilege))
+
+
+def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
+    if kind.level is Scope.ACCOUNT and not kind.slots and not kind.created_by:
+        yield diff.create_privilege(kind), ""
+    if kind.shown_with:
+        yield kind.shown_with, "to see it:"
+    for privilege, fields in kind.privileges.items():
+        yield privilege, fields and f"{fields} of"
+
+
+def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
+    """Map each needed account privilege to its purpose."""
+    kinds_by_privilege: dict[str, dict[str, list[str]]] = {}
+    for kind in kinds:
+        for privilege, purpose in _account_privileges(kind):
+            kinds_by_privilege.setdefault(privilege, {}).setdefault(purpose, []).append(kind.name)
+    return {
+        privilege: "; ".join(f"{purpose} {', '.join(names)}".strip() for purpose, names in purposes.items())
+        for privilege, purposes in kinds_by_privilege.items()
+    }
+
+
+def _create_privileges(kinds: Iterable[Kind], level: Scope) -> tuple[str, ...]:
+    privileges = (diff.create_privilege(kind) for kind in kinds if kind.level is level and not kind.slots)
+    return tuple(dict.fromkeys(privileges))
+
+
+def _build_grant(privileges: Sequence[str], securable: Sql, role: str) -> Sql:
+    return sql.sql(
+        "GRANT {privileges} ON {securable} TO ROLE {role}",
+        privileges=sql.keywords(", ".join(privileges)),
+        securable=securable,
+        role=sql.identifier(role),
+    )

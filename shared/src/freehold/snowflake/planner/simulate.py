@@ -1,0 +1,124 @@
+"""Pure simulation of a reconcile, which applies claim updates in memory instead of writing them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from freehold.base.sql import Sql
+from freehold.claims.model import OwnershipProof
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation, Unknown
+from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import diff, hashes, statements
+from freehold.snowflake.planner.decide import decide
+from freehold.snowflake.planner.state import (
+    Absence,
+    Blocked,
+    ClearIntent,
+    Create,
+    InSync,
+    Observe,
+    ReconcileInput,
+    RecordOwnership,
+    Recreate,
+    ReportDrift,
+    Update,
+)
+
+FinalDecision = Create | Update | Recreate | ReportDrift | InSync | Blocked
+"""A decision that needs no further observation or claim update."""
+
+
+def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[ReconcileInput, FinalDecision]:
+    """Decide repeatedly, applying claim updates in memory. Return the updated input and the final decision."""
+    decision, claim = decide(subject, observed), subject.claim
+    if isinstance(decision, ClearIntent) and claim is not None:
+        return simulate(replace(subject, claim=claim.model_copy(update={"intent": None})), observed)
+    if isinstance(decision, RecordOwnership) and claim is not None and isinstance(observed, Observation):
+        proof = OwnershipProof(
+            how=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
+        )
+        owned_claim = claim.model_copy(update={"evidence": proof, "mark": None, "intent": None})
+        # As in a real reconcile, no diff counts as drift right after adoption.
+        all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
+        return simulate(replace(subject, claim=owned_claim, changed=all_fields, unsent=all_fields), observed)
+    if isinstance(decision, Observe | RecordOwnership | ClearIntent):
+        raise TypeError(f"{decision} of {subject}, which has been looked at and has a claim")
+    return subject, decision
+
+
+def plan_statements(
+    subject: ReconcileInput,
+    decision: FinalDecision,
+    observed: Observation | Absence,
+    *,
+    force: bool = False,
+    drop_statements: Sequence[Sql] = (),
+) -> Sequence[Sql]:
+    """Return the statements that implement a decision.
+
+    Args:
+        force: Drop the object with all its contents.
+        drop_statements: Statements that drop the object, if planning them needs queries. Defaults to a plain DROP.
+    """
+    kind, target, spec = subject.kind, subject.target, subject.spec
+    match decision, observed:
+        case ((Create() | Recreate()), _):
+            row = observed.row if isinstance(observed, Observation) else None
+            drops = (
+                (drop_statements or [diff.build_drop(kind, target, row, force=force)])
+                if isinstance(decision, Recreate)
+                else []
+            )
+            return [*drops, *plan_create(kind, target, spec)]
+        case Update() as update, Observation() as observation:
+            if statement := create_or_alter_statement(kind, target, spec, observation, update):
+                return [statement]
+            return [each.statement for each in statements.build_alter(kind, target, spec, observation, update.diffs)]
+    return []
+
+
+def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
+    """Return CREATE and the statements that follow it, based only on the spec.
+
+    Effects of other objects are not predicted, such as a parameter that already inherits the desired value, or the
+    suspension of a root task while a task joins its graph.
+
+    Raises:
+        InvalidName: A field contains an invalid name.
+    """
+    steps = kind.after_create(target, spec) if kind.after_create else ()
+    if target.binding is None:
+        new_object = Observation({"name": target.parts[-1], **kind.newborn}, details=dict.fromkeys(kind.details, ()))
+        diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
+        steps += statements.build_alter(kind, target, spec, new_object, diffs)
+    return [diff.build_create(kind, target, spec), *(each.statement for each in steps)]
+
+
+def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:
+    for field in kind.fields:
+        prop, value = field.property, field.value(spec)
+        if value is None or not prop.managed or prop.allowed_in_create():
+            continue
+        desired, observed = prop.canonical(value), prop.read(new_object)
+        if prop.diff is None:
+            if isinstance(observed, Unknown) or not prop.codec.matches(desired, observed):
+                yield FieldDiff(field, desired, observed, prop.change)
+        elif not isinstance(observed, Unknown):
+            yield from (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, ()))
+
+
+def create_or_alter_statement(
+    kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, update: Update
+) -> Sql | None:
+    """Return the CREATE OR ALTER statement for an update if the user prefers it or a field requires it.
+
+    Return None if it is not wanted or would change more than was decided, such as drift that is only reported.
+    """
+    preferred = spec.management_policies.create_or_alter and update.covers_all_diffs
+    if not (preferred or statements.requires_create_or_alter(update.diffs)):
+        return None
+    return statements.build_create_or_alter(kind, target, spec, observation, update.diffs)

@@ -1,0 +1,336 @@
+"""Inputs and outputs of the reconcile decision functions, and the annotations that affect them.
+
+`decide` and `decide_deletion` are called again whenever new information is available: before any observation, after an
+observation, and after a CREATE fails because the name is taken. A decision is therefore based only on observed facts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum
+from typing import Literal
+
+from freehold.api.reasons import Reason
+from freehold.base import sql
+from freehold.claims.model import ClaimSpec, Holder, OwnershipProof
+from freehold.claims.rules import TRANSFER_ANNOTATION, transfer_target
+from freehold.kube.objects import Object
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.provider.config import ABANDON_DEPENDENTS
+
+MAX_UPDATE_ATTEMPTS = 3
+"""Number of consecutive updates after which a field that still differs is reported instead of retried."""
+
+
+class Absence(Enum):
+    """SHOW returned no row for the object."""
+
+    PROVED = "proved"
+    """The role can see every object, SHOW ... HISTORY records the drop, or our own DROP just succeeded."""
+    UNPROVED = "unproved"
+    """The object is absent or invisible. Snowflake does not distinguish the two."""
+
+
+@dataclass(frozen=True, slots=True)
+class NameTaken:
+    """CREATE failed because the name is taken, but SHOW returns no row for it."""
+
+
+ObservedState = Observation | Absence | NameTaken
+
+
+@dataclass(frozen=True, slots=True)
+class TransferTarget:
+    """The resource that should receive the object when its current holder is deleted.
+
+    Attributes:
+        ready: The resource exists and declares the same object.
+    """
+
+    holder: Holder
+    ready: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ReconcileInput:
+    """The state of a resource that is known before Snowflake is queried.
+
+    Attributes:
+        target: The object, as named by the claim.
+        claim: None for a resource that claims nothing.
+        role: The session role, which owns created objects.
+        tracked: Names of the fields that have been applied.
+        changed: Names of the fields that the user changed. Their diffs are not drift.
+        unsent: Names of the fields whose value may not have been applied yet. Used if the value cannot be observed.
+        force_new_hash: Value of the force-new annotation, or None.
+        spec_hash: Hash of the spec as written, which `force_new_hash` must match.
+        create_or_alter_unsupported: The account does not support CREATE OR ALTER for this kind.
+        update_attempts: Number of consecutive updates that did not converge.
+        abandoned: An annotation requests that the object be left in Snowflake.
+        invalid_annotation: Error message for a malformed annotation that may be meant to retain the object.
+        orphan_by_default: The ProviderConfig's default deletion policy is Orphan.
+        in_flight: A statement that may still be running, because no response was received.
+        transfer_target: The resource that receives the object when this one is deleted.
+    """
+
+    kind: Kind
+    spec: SnowflakeSpec
+    target: Target
+    claim: ClaimSpec | None
+    role: str
+    tracked: Collection[str] = frozenset()
+    changed: frozenset[str] = frozenset()
+    unsent: frozenset[str] = frozenset()
+    force_new_hash: str | None = None
+    spec_hash: str = ""
+    create_or_alter_unsupported: bool = False
+    update_attempts: int = 0
+    abandoned: bool = False
+    invalid_annotation: str | None = None
+    orphan_by_default: bool = False
+    in_flight: Literal["CREATE", "DROP", "CREATE OR ALTER"] | None = None
+    transfer_target: TransferTarget | None = None
+
+    def __str__(self) -> str:
+        return str(self.target)
+
+
+@dataclass(frozen=True, slots=True)
+class Observe:
+    """Observe the object, then decide again."""
+
+
+@dataclass(frozen=True, slots=True)
+class Create:
+    """Send a plain CREATE. Snowflake decides which of two competing creators wins."""
+
+
+@dataclass(frozen=True, slots=True)
+class RecordOwnership:
+    """Record the proof of ownership in the claim, then decide again.
+
+    Attributes:
+        origin: Whether the object was created by an earlier attempt with an unknown outcome, or is adopted.
+    """
+
+    origin: Literal["created", "adopted"]
+
+
+@dataclass(frozen=True, slots=True)
+class Update:
+    """Alter the object.
+
+    Attributes:
+        diffs: The diffs to correct.
+        drift: The subset of `diffs` caused by external changes.
+        covers_all_diffs: There are no other diffs that must be left uncorrected.
+    """
+
+    diffs: tuple[FieldDiff, ...]
+    drift: tuple[FieldDiff, ...] = ()
+    covers_all_diffs: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Recreate:
+    """Drop the object, unless that is blocked, and create it again. The user requested this with force-new.
+
+    Attributes:
+        diffs: The diffs that cannot be corrected in place.
+    """
+
+    diffs: tuple[FieldDiff, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ClearIntent:
+    """Clear the intent of a DROP that had no effect, then decide again."""
+
+
+@dataclass(frozen=True, slots=True)
+class ReportDrift:
+    """Report diffs that must not be corrected."""
+
+    diffs: tuple[FieldDiff, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class InSync:
+    """The object matches the spec, or the resource is observe-only."""
+
+
+@dataclass(frozen=True, slots=True)
+class Drop:
+    """Drop the object, unless `drop_blocker` prevents it."""
+
+
+@dataclass(frozen=True, slots=True)
+class TransferClaim:
+    """Transfer the claim to another resource without sending a statement."""
+
+    to: Holder
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """Release the claim and then remove the finalizer, without sending a statement.
+
+    Attributes:
+        retained: The object is ours and stays in Snowflake.
+        message: Explanation for the user.
+    """
+
+    retained: bool
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Blocked:
+    """Send nothing and report the reason.
+
+    Attributes:
+        reason: Condition reason.
+        message: The problem and its remedy.
+        keeps_ready: The cause is unrelated to the object, so its readiness is unchanged.
+        retryable: The cause may resolve itself, regardless of `reason`.
+        delay_first_retry: Back off before the first retry as well.
+        suppress_event: The cause is already being handled, so no warning Event is needed.
+        condition: Type of an additional condition to set to False.
+        trace: IDs that differ on each attempt, for the Event and the log.
+        plan: Redacted statements that were not sent because of ReadOnly mode.
+    """
+
+    reason: Reason
+    message: str
+    keeps_ready: bool = False
+    retryable: bool = False
+    delay_first_retry: bool = False
+    suppress_event: bool = False
+    condition: str | None = None
+    trace: str = ""
+    plan: tuple[str, ...] = ()
+
+
+def blocked_in_flight(subject: ReconcileInput) -> Blocked:
+    """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
+    return Blocked(
+        Reason.DELETING, f"a {subject.in_flight} of {subject} may still be under way, which must be over first"
+    )
+
+
+def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:
+    """Return True if the diff results from a spec change instead of drift.
+
+    An item attribute that is not tracked separately counts as changed if its item changed.
+    """
+    name = diff.name
+    item, bracket, _ = name.partition("]")
+    if not subject.changed.isdisjoint((name, *diff.causes)):
+        return True
+    if name in subject.unsent and diff.observed is UNKNOWN:
+        return True
+    return name not in subject.tracked and item + bracket in subject.changed
+
+
+def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observation) -> bool:
+    """Return True if the proof of ownership matches the observed object instance or binding value."""
+    if proof is None or proof.created_on != observed.created_on:
+        return False
+    return proof.holds is None or hashes.observed_value_hash(kind, observed) in proof.holds
+
+
+def has_pending_create(claim: ClaimSpec) -> bool:
+    return claim.mark is not None and claim.mark.since is not None
+
+
+def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if our create attempt with an unknown outcome may have created the observed object.
+
+    An object that could not be adopted, such as one of another kind, does not qualify.
+    """
+    attempt, kind = subject.claim.mark if subject.claim else None, subject.kind
+    if attempt is None or attempt.since is None:
+        return False
+    if value_hash := hashes.observed_value_hash(kind, observed):
+        # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
+        return value_hash in (attempt.holds or ())
+    after_deadline = attempt.until is not None and observed.created_on > attempt.until
+    return observed.created_on >= attempt.since and not after_deadline and kind.adoptable(observed) is None
+
+
+def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if the session role owns the object, or the target is a binding, which has no owner.
+
+    An owner that Snowflake does not report counts as a mismatch.
+    """
+    return subject.target.binding is not None or observed.owner == subject.role
+
+
+def format_diffs(diffs: Sequence[FieldDiff]) -> str:
+    """Format diffs for a message, each with its observed and desired value."""
+    return "; ".join(str(each) for each in diffs)
+
+
+def format_not_visible(subject: ReconcileInput) -> str:
+    return f"role {subject.role} doesn't see {subject}"
+
+
+def visibility_hint(subject: ReconcileInput) -> str:
+    return f"Grant the role a privilege on it, or run {format_resolve_all_grant(subject)}"
+
+
+def format_resolve_all_grant(subject: ReconcileInput) -> str:
+    return f"GRANT RESOLVE ALL ON ACCOUNT TO ROLE {sql.identifier(subject.role)}"
+
+
+def format_names(names: Sequence[str], limit: int = 5) -> str:
+    more = f" and {len(names) - limit} more" if len(names) > limit else ""
+    return ", ".join(names[:limit]) + more
+
+
+FORCE_DESTROY = "freehold.dev/force-destroy"
+ABANDON = "freehold.dev/abandon-on-delete"
+RECONCILE_NOW = "freehold.dev/reconcile-now"
+
+
+def is_abandoned(annotations: Mapping[str, str]) -> bool:
+    """Return True if the abandon-on-delete annotation requests that the object be left in Snowflake."""
+    return annotations.get(ABANDON) == "true"
+
+
+def is_force_destroy(annotations: Mapping[str, str]) -> bool:
+    """Return True if the force-destroy annotation allows dropping the object with all its contents."""
+    return annotations.get(FORCE_DESTROY) == "true"
+
+
+def apply_annotations(
+    subject: ReconcileInput, holder: Holder, annotations: Mapping[str, str], config: Object | None
+) -> ReconcileInput:
+    """Return the reconcile input with the retention settings of the resource and its ProviderConfig.
+
+    This does not require a working login. `config` is None if the ProviderConfig does not exist.
+    """
+    provider = config or Object({})
+    return replace(
+        subject,
+        abandoned=is_abandoned(annotations) or provider.annotations.get(ABANDON_DEPENDENTS) == "true",
+        invalid_annotation=_annotation_error(holder, annotations, provider.annotations),
+        orphan_by_default=(provider.spec.get("deletion") or {}).get("default") == "Orphan",
+    )
+
+
+def _annotation_error(holder: Holder, annotations: Mapping[str, str], provider: Mapping[str, str]) -> str | None:
+    """Return an error message for a malformed annotation that may be meant to retain the object, or None."""
+    flags = {ABANDON: annotations.get(ABANDON), ABANDON_DEPENDENTS: provider.get(ABANDON_DEPENDENTS)}
+    for name, value in flags.items():
+        if value not in (None, "true", "false"):
+            return f'the annotation {name} is neither "true" nor "false"'
+    if TRANSFER_ANNOTATION in annotations and transfer_target(holder, annotations) is None:
+        return f"the annotation {TRANSFER_ANNOTATION} isn't the <namespace>/<name> of another resource"
+    return None

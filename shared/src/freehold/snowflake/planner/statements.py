@@ -1,0 +1,229 @@
+"""Pure builders for the SQL statements that create, update and drop objects of every kind.
+
+CREATE OR ALTER resets every property that it omits, including unmanaged ones ("CREATE OR ALTER <object>" in the
+Snowflake documentation). It is therefore used only if it covers everything that is set on the object.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence, Sized
+from dataclasses import replace
+from enum import IntEnum
+from itertools import groupby
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation, Unknown
+from freehold.snowflake.model.property import Change, Property, Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.planner.diff import build_create
+
+
+def build_alter(
+    kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> tuple[Step, ...]:
+    """Build the steps that correct the diffs: one SET, one UNSET, then the separate statements.
+
+    Diffs that require CREATE OR ALTER are ignored.
+    """
+    diffs = tuple(diff for diff in diffs if diff.change is not Change.CREATE_OR_ALTER)
+    if kind.filling and kind.filling.refill and target.binding:
+        return (Step(kind.filling.refill(target.binding, spec)),) if diffs else ()
+    assignments: list[Sql] = []
+    resets: list[Sql] = []
+    separate: list[tuple[_StatementOrder, Step]] = []
+    for _, group in groupby(_with_companions(kind, spec, diffs), key=lambda diff: diff.field.name):
+        field_diffs = tuple(group)
+        diff, prop = field_diffs[0], field_diffs[0].field.property
+        rank = (
+            _StatementOrder.DISCRIMINATOR
+            if diff.name == kind.discriminator
+            else _StatementOrder.RESET
+            if diff.reset
+            else _StatementOrder.SET
+        )
+        if prop.diff is not None:
+            separate.extend((rank, Step(statement)) for statement in _build_item_statements(target, field_diffs))
+        elif prop.alter is not None:
+            statements = prop.alter(target, diff.field.value(spec), diff.observed)
+            separate.extend((rank, Step(statement)) for statement in statements)
+        elif diff.reset and prop.reset.value_for(spec) is None:
+            keyword = sql.keywords(prop.sql)
+            if prop.separate_statement:
+                separate.append((rank, Step(target.alter(_unset_clause([keyword])), prop.reset.ignored_error)))
+            else:
+                resets.append(keyword)
+        else:
+            assignment = prop.assignment(prop.reset.value_for(spec) if diff.reset else diff.desired)
+            if prop.separate_statement:
+                ignored_error = prop.reset.ignored_error if diff.reset else prop.ignored_error
+                separate.append((rank, Step(target.alter(_set_clause(kind, [assignment])), ignored_error)))
+            else:
+                assignments.append(assignment)
+    ranked = [(_StatementOrder.SET, Step(target.alter(_set_clause(kind, assignments))))] if assignments else []
+    ranked += [(_StatementOrder.RESET, Step(target.alter(_unset_clause(resets))))] if resets else []
+    ranked += separate
+    if any(diff.name == kind.discriminator for diff in diffs):
+        ranked.sort(key=lambda pair: pair[0])
+    # Several fields may produce the same statement.
+    steps = tuple(dict.fromkeys(step for _, step in ranked))
+    return kind.around_alter(target, observation, diffs, steps) if kind.around_alter and steps else steps
+
+
+class _StatementOrder(IntEnum):
+    """Statement order for an update that changes which fields the object may have."""
+
+    RESET = 0
+    DISCRIMINATOR = 1
+    SET = 2
+
+
+def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ...]) -> Iterable[FieldDiff]:
+    """Yield the diffs in declaration order, adding the fields that must be set together with them."""
+    by_field: dict[str, list[FieldDiff]] = {}
+    for diff in diffs:
+        by_field.setdefault(diff.field.attribute, []).append(diff)
+    needed = {name for diff in diffs for name in kind.companions.get(diff.field.name, ())}
+    for field in kind.fields:
+        if field.attribute in by_field:
+            yield from by_field[field.attribute]
+        elif field.name in needed and (value := field.value(spec)) is not None:
+            desired = field.property.codec.canonical(value)
+            yield FieldDiff(field, desired, desired, Change.ALTER)
+
+
+def _build_item_statements(target: Target, diffs: Iterable[FieldDiff]) -> Iterator[Sql]:
+    """Yield the statements for one list field: one per verb, plus one per action that must be separate."""
+    clauses: dict[tuple[str, int], list[Sql]] = {}
+    for index, action in enumerate(action for diff in diffs for action in diff.actions):
+        if action.statement:
+            yield action.statement(target)
+            continue
+        clauses.setdefault((action.verb, index if action.separate_statement else -1), []).append(action.clause)
+    for (verb, _), verb_clauses in clauses.items():
+        yield target.alter(sql.sql("{verb} {all}", verb=sql.keywords(verb), all=sql.join(verb_clauses, ", ")))
+
+
+def _set_clause(kind: Kind, assignments: list[Sql]) -> Sql:
+    return sql.sql("SET {all}", all=sql.join(assignments, kind.separator))
+
+
+def _unset_clause(keys: list[Sql]) -> Sql:
+    return sql.sql("UNSET {all}", all=sql.join(keys, ", "))
+
+
+_IN_PLACE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
+
+
+def requires_create_or_alter(diffs: Sequence[FieldDiff]) -> bool:
+    """Return True if a diff can be corrected only by CREATE OR ALTER."""
+    return any(each.change is Change.CREATE_OR_ALTER for each in diffs)
+
+
+def tracked_after_create_or_alter(diffs: Sequence[FieldDiff], tracked: Iterable[str]) -> frozenset[str]:
+    """Return the tracked names that must survive an update by CREATE OR ALTER.
+
+    That statement leaves policies and similar fields to follow-up statements, which remove only tracked values.
+    """
+    fields = (each.field for each in diffs if requires_create_or_alter(diffs))
+    deferred = {
+        each.name
+        for each in fields
+        if each.property.create_or_alter_clause or not each.property.allowed_in_create(or_alter=True)
+    }
+    return frozenset(name for name in tracked if name.partition("[")[0].partition(".")[0] in deferred)
+
+
+def with_recreate_fallback(
+    kind: Kind,
+    target: Target,
+    spec: SnowflakeSpec,
+    observation: Observation,
+    diffs: tuple[FieldDiff, ...],
+    *,
+    unsupported: bool,
+) -> tuple[FieldDiff, ...]:
+    """Return the diffs, escalated to RECREATE if they need CREATE OR ALTER and it cannot be used.
+
+    Args:
+        observation: A deep observation.
+        diffs: All diffs of the object.
+        unsupported: The account does not support CREATE OR ALTER for this kind.
+    """
+    if not requires_create_or_alter(diffs) or (
+        not unsupported and build_create_or_alter(kind, target, spec, observation, diffs) is not None
+    ):
+        return diffs
+    missing = () if unsupported else _values_lost(kind, spec, observation, diffs)
+    remedy = f"it could be redefined in place if the manifest said {', '.join(missing)}, too" if missing else ""
+    return tuple(
+        replace(each, change=Change.RECREATE, remedy=remedy) if each.change is Change.CREATE_OR_ALTER else each
+        for each in diffs
+    )
+
+
+def build_create_or_alter(
+    kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> Sql | None:
+    """Build one statement that corrects the diffs. Return None if it cannot or might reset unmanaged values.
+
+    Args:
+        observation: A deep observation.
+        diffs: All diffs of the object. If one requires CREATE OR ALTER, fields with separate statements are updated
+            afterwards.
+    """
+    if (
+        not kind.create_or_alter
+        or observation.parameters is None
+        or any(each.change not in _IN_PLACE_CHANGES for each in diffs)
+    ):
+        return None
+    if not requires_create_or_alter(diffs):
+        if any(_uses_separate_statements(each.field.property) for each in diffs):
+            return None
+        # Use ALTER if any step needs extra handling, such as waiting or resuming.
+        if any(step != Step(step.statement) for step in build_alter(kind, target, spec, observation, diffs)):
+            return None
+    if _values_lost(kind, spec, observation, diffs):
+        return None
+    return build_create(kind, target, spec, or_alter=True)
+
+
+def _values_lost(
+    kind: Kind, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> tuple[str, ...]:
+    """Return the fields and parameters that CREATE OR ALTER would reset, being unmanaged or not allowed in it."""
+    reset, covered, lost = {each.name for each in diffs if each.reset}, set[str](), list[str]()
+    for each in kind.fields:
+        prop, is_set = each.property, each.value(spec) is not None
+        if each.name in reset or (is_set and prop.allowed_in_create(or_alter=True)):
+            covered.add(prop.sql)
+        elif _is_lost_if_omitted(prop, observation) if not is_set else prop.managed and prop.sql:
+            lost.append(each.name)
+    object_parameters = {key for key, each in (observation.parameters or {}).items() if each.level == kind.object_type}
+    return (*lost, *sorted(object_parameters - covered))
+
+
+def _uses_separate_statements(prop: Property) -> bool:
+    return prop.separate_statement or prop.alter is not None or prop.diff is not None
+
+
+def _is_lost_if_omitted(prop: Property, observation: Observation) -> bool:
+    """Return True if omitting the field would reset a value on the object. Parameters and write-only fields are
+    ignored.
+    """
+    observable = prop.observe is not None and not prop.source.startswith("parameters.")
+    if not prop.managed or not prop.allowed_in_create(or_alter=True) or not observable:
+        return False
+    observed = prop.read(observation)
+    if observed is False and prop.clause is not None:
+        return prop.clause(False) is not None
+    if isinstance(observed, Unknown):
+        # CREATE OR ALTER cannot reset a field that requires recreation.
+        return prop.change is not Change.RECREATE
+    if observed is None or (isinstance(observed, Sized) and not observed):
+        return False
+    default = prop.effective_value(None)
+    return default is None or not prop.codec.matches(default, observed)

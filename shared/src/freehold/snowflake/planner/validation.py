@@ -1,0 +1,143 @@
+"""Static validation of specs and spec changes, shared by admission and the reconciler."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import cache
+from typing import Any
+
+from freehold.api.model import Model, nested_model
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import spec_fields
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner import diff
+from freehold.snowflake.sql import datatypes
+
+
+def validate_spec(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+    """Return the spec's validation errors, one message each."""
+    return (*_model_errors("spec", spec), *kind.faults(spec)) or tuple(_nul_errors("spec", spec))
+
+
+def _nul_errors(path: str, value: object) -> Iterator[str]:
+    """Yield an error for each string that contains NUL, which a parser could take as the end of the statement."""
+    if isinstance(value, str):
+        if "\0" in value:
+            yield f"{path}: it holds a NUL character: take that out"
+    elif isinstance(value, Model):
+        fields = type(value).model_fields
+        for attribute in sorted(value.model_fields_set):
+            yield from _nul_errors(f"{path}.{fields[attribute].alias or attribute}", getattr(value, attribute))
+    elif isinstance(value, list | dict):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _nul_errors(f"{path}[{key}]", item)
+
+
+def validate_resolved_references(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+    """Validate the names that references resolved to, as if the spec contained them directly."""
+    references = {
+        field.property.resolves_to: field for field in kind.fields if getattr(spec, field.attribute) is not None
+    }
+    errors: list[str] = []
+    for field in kind.fields:
+        if field.property.managed and field.property.check and (reference := references.get(field.attribute)):
+            for item_path, value in _iter_values(f"spec.{reference.name}", getattr(spec, field.attribute)):
+                errors += _value_errors(item_path, value, field.property.check)
+    return tuple(errors)
+
+
+def _model_errors(path: str, model: Model) -> Iterator[str]:
+    for attribute, name, check in _fields_to_validate(type(model)):
+        field_value = getattr(model, attribute)
+        if field_value is None:
+            continue
+        for item_path, value in _iter_values(f"{path}.{name}", field_value):
+            yield from _value_errors(item_path, value, check)
+
+
+def _value_errors(path: str, value: object, check: Callable[[Any], object] | None) -> Iterator[str]:
+    if isinstance(value, Model):
+        yield from _model_errors(path, value)
+    elif check is not None and value is not None:
+        try:
+            check(value)
+        except ValueError as error:
+            yield f"{path}: {error}"
+
+
+@cache
+def _fields_to_validate(model: type[Model]) -> tuple[tuple[str, str, Callable[[Any], object] | None], ...]:
+    """Return (attribute, manifest name, check) for each field that has a check or can hold models."""
+    checks = {each.attribute: each.property.check for each in spec_fields(model)}
+    fields = []
+    for attribute, info in model.model_fields.items():
+        check = checks.get(attribute)
+        if check or nested_model(info.annotation):
+            fields.append((attribute, info.alias or attribute, check))
+    return tuple(fields)
+
+
+def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
+    """Yield (path, value) for the value, or for each element if it is a list."""
+    if isinstance(value, list):
+        yield from ((f"{path}[{index}]", each) for index, each in enumerate(value))
+    else:
+        yield path, value
+
+
+FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
+"""Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
+
+
+def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+    """Return a message for each spec change that requires recreating the object."""
+    return tuple(
+        f"spec.{field.name} can't change from {field.property.format_value(before)} to {field.property.format_value(after)}"
+        for field, before, after in diff.changes_requiring_recreate(kind, old, new)
+    )
+
+
+def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
+    """Return a message if the argument types changed, which identifies a different object, or None.
+
+    All other parts of a name are immutable in the API. The data types of both specs must be valid.
+    """
+    if kind.arguments is None:
+        return None
+    before, after = (datatypes.signature(kind.arguments(spec)) for spec in (old, new))
+    if before == after:
+        return None
+    return (
+        f"spec.arguments can't change from ({', '.join(before)}) to ({', '.join(after)}): the types belong to the "
+        f"name, and the {kind.object_type.lower()} of these is another one. Declare it in a resource of its own, and "
+        "delete this one once nobody calls it any more"
+    )
+
+
+def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
+    """Format the denial message for changes that require recreation.
+
+    Args:
+        changes: Descriptions of the changes.
+        spec_hash: Hash of the spec that requests them.
+        already_applied: The force-new annotation has already been applied for this spec.
+    """
+    hint = force_new_hint(spec_hash, already_applied=already_applied)
+    return f"{'; '.join(changes)}: the object would have to be dropped and created again. Change it back, or {hint}"
+
+
+def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
+    """Return instructions for confirming the recreation, and data loss, for exactly this spec.
+
+    Args:
+        already_applied: The force-new annotation has already been applied for this spec.
+    """
+    if already_applied:
+        return f"change something else as well: the annotation {FORCE_NEW_ANNOTATION} has had its effect for this spec"
+    annotation = f"{FORCE_NEW_ANNOTATION}: {spec_hash}"
+    return f"set the annotation {annotation} to have it dropped with all that it holds and created anew"
+
+
+def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:
+    """Return True if the force-new annotation matches the spec hash."""
+    return annotations.get(FORCE_NEW_ANNOTATION) == spec_hash

@@ -1,0 +1,1 @@
+"""The ProviderConfig API and the login policy. Pure."""

@@ -1,0 +1,168 @@
+"""Authentication fields of a ProviderConfig, their CEL rules, and the session parameters that Freehold reserves."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import combinations
+from typing import Annotated, Any, Literal
+
+from pydantic import Field, StringConstraints
+
+from freehold.api.model import Model
+from freehold.api.resource import Rule
+from freehold.snowflake.model.fields import unsupported
+from freehold.snowflake.model.secrets import SecretKeyReference
+
+AuthenticationType = Literal[
+    "KeyPair", "UsernamePassword", "WorkloadIdentity", "ProgrammaticAccessToken", "OAuthToken",
+    "OAuthClientCredentials",
+]  # fmt: skip
+
+
+class Credentials(Model):
+    """Credentials for logging in to Snowflake."""
+
+    secret_ref: SecretKeyReference
+    """The private key (PEM, DER, or base64 of either), the password, or the token."""
+    passphrase_key: Annotated[str, StringConstraints(min_length=1, max_length=253)] | None = None
+    """Key of the same Secret that holds the passphrase of an encrypted private key."""
+
+
+class OAuth(Model):
+    """OAuth client credentials."""
+
+    client_id: Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+    """Client id."""
+    client_secret_ref: SecretKeyReference
+    """Client secret."""
+    token_request_url: Annotated[str, StringConstraints(pattern="^https://", max_length=2048)] = Field(
+        alias="tokenRequestURL"
+    )
+    """Where tokens are asked for, one for each log-in; redirects aren't followed. The installation's allowedHosts must
+    admit its host."""
+    scope: Annotated[str, StringConstraints(min_length=1, max_length=4096)] | None = None
+    """Scope to ask for; by default session:role:<ROLE> for the role of the session, and none where that isn't set."""
+
+
+class WorkloadIdentity(Model):
+    """Authentication with a platform-issued token instead of a Secret."""
+
+    provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
+    """Who issues the token."""
+    token_file_path: str | None = unsupported("where the token is, the chart says alone: remove the field")
+    """File of the token."""
+    audience: str | None = unsupported("the chart's workloadIdentity.audience says it: remove the field")
+    """Audience of the token."""
+    entra_resource: str | None = unsupported("it goes with provider Azure: remove the field")
+    """Azure: resource id of the token."""
+
+
+class Proxy(Model):
+    """An HTTP proxy."""
+
+    host: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    """Its host. The installation's allowedHosts must admit it."""
+    port: int = Field(ge=1, le=65535)
+    """Its port."""
+    protocol: Literal["http", "https"] = "http"
+    """How it is spoken to."""
+    credentials_ref: SecretKeyReference | None = None
+    """User and password for it, as USER:PASSWORD."""
+    no_proxy: Annotated[str, StringConstraints(min_length=1, max_length=4096)] | None = None
+    """Hosts and domains that are reached directly, separated by commas."""
+
+
+_SECRET_PATHS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))
+"""Paths of the Secret references in the spec."""
+
+
+def secret_name(spec: Mapping[str, Any]) -> str:
+    """Return the name of the Secret that a raw spec references, or an empty string if there is none."""
+    references = ((spec.get(field) or {}).get(reference) or {} for field, reference in _SECRET_PATHS)
+    return next((str(each["name"]) for each in references if each.get("name")), "")
+
+
+def _required_for(field: str, types: Sequence[str], remedy: str) -> Rule:
+    return Rule(
+        f"!(self.authenticationType in {[*types]}) || has(self.{field})",
+        f"authenticationType {' and '.join(types)} must have {field}: {remedy}",
+        field,
+    )
+
+
+def _allowed_only_for(field: str, types: Sequence[str], part: str = "") -> Rule:
+    path = f"{field}.{part}" if part else field
+    absent = f"!has(self.{field})" + (f" || !has(self.{path})" if part else "")
+    return Rule(
+        f"self.authenticationType in {[*types]} || {absent}",
+        f"{path} goes with authenticationType {' or '.join(types)} only: remove it",
+        field,
+    )
+
+
+def _same_secret_rules() -> Iterator[Rule]:
+    """Require all references to name the same Secret, so that it is watched, protected and rotated as a unit."""
+    for (field, inner), (other, other_inner) in combinations(_SECRET_PATHS, 2):
+        first, second = f"{field}.{inner}", f"{other}.{other_inner}"
+        absent = " || ".join(f"!has(self.{each})" for each in (field, first, other, second))
+        yield Rule(
+            f"{absent} || self.{first}.name == self.{second}.name",
+            f"{first} and {second} must name the same Secret: put all that is secret into one",
+            other,
+        )
+
+
+_TYPES_WITH_CREDENTIALS = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken", "OAuthToken")
+_TYPES_WITH_USER = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken")
+_TYPES_WITH_OAUTH_CLIENT = ("OAuthClientCredentials",)
+
+AUTHENTICATION_RULES = (
+    _required_for("credentials", _TYPES_WITH_CREDENTIALS, "name the Secret and the key in it in credentials.secretRef"),
+    _allowed_only_for("credentials", _TYPES_WITH_CREDENTIALS),
+    _allowed_only_for("credentials", ("KeyPair",), "passphraseKey"),
+    _required_for("oauth", _TYPES_WITH_OAUTH_CLIENT, "write clientId, clientSecretRef and tokenRequestURL"),
+    _allowed_only_for("oauth", _TYPES_WITH_OAUTH_CLIENT),
+    _allowed_only_for("workloadIdentity", ("WorkloadIdentity",)),
+    Rule(
+        "!has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
+        "NotSupported: this release logs in by workloadIdentity.provider OIDC only",
+        "workloadIdentity",
+    ),
+    _required_for("user", _TYPES_WITH_USER, "write the login name of the user"),
+    Rule(
+        "self.authenticationType != 'WorkloadIdentity' || !has(self.user)",
+        "WorkloadIdentity logs in as the user that Snowflake has for the token: remove user",
+        "user",
+    ),
+    *_same_secret_rules(),
+)
+"""CEL rules that require exactly the fields of the selected authentication type."""
+
+
+FIXED_PARAMETERS: Mapping[str, object] = {
+    "QUOTED_IDENTIFIERS_IGNORE_CASE": False,  # True would uppercase quoted names
+    "TIMEZONE": "UTC",
+    "ABORT_DETACHED_QUERY": True,
+    "CLIENT_TELEMETRY_ENABLED": False,
+}
+"""Parameters that have the same value in every session."""
+
+TIMEOUT_PARAMETER = "STATEMENT_TIMEOUT_IN_SECONDS"
+QUERY_TAG_PARAMETER = "QUERY_TAG"
+ROW_LIMIT_PARAMETER = "ROWS_PER_RESULTSET"
+
+RESERVED_PARAMETERS = FIXED_PARAMETERS.keys() | {
+    TIMEOUT_PARAMETER,
+    QUERY_TAG_PARAMETER,
+    # These change what statements do or truncate results. A missing row would look like a dropped object.
+    "AUTOCOMMIT",
+    "MULTI_STATEMENT_COUNT",
+    ROW_LIMIT_PARAMETER,
+    "SIMULATED_DATA_SHARING_CONSUMER",
+}
+"""Parameters that a ProviderConfig must not set, because Freehold sets them or depends on their defaults."""
+
+
+def find_reserved_parameters(names: Iterable[str]) -> list[str]:
+    """Return the reserved names among `names`, sorted. The comparison is case-insensitive."""
+    return sorted(name for name in names if name.upper() in RESERVED_PARAMETERS)

@@ -1,0 +1,133 @@
+"""Installation policy for the hosts that receive credentials and for the use of workload identity.
+
+The author of a ProviderConfig cannot override it. Admission and the controllers share these checks.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Literal
+
+from freehold.snowflake.provider.config import ProviderConfigSpec
+
+SNOWFLAKE_HOSTS = (".snowflakecomputing.com", ".snowflakecomputing.cn")
+"""Snowflake's domains. They include private connectivity (`<account>.privatelink.snowflakecomputing.com`)."""
+
+_HOST = re.compile(r"[a-z0-9]([a-z0-9._-]*[a-z0-9])?|\[[0-9a-f:.]+\]")
+_ALLOWLIST_ENTRY = re.compile(r"(?P<host>.+?)(:(?P<port>[0-9]+))?")
+
+
+def check_host(host: str, port: int, allowed: Iterable[str]) -> str | None:
+    """Return the reason a host is not allowed, or None.
+
+    Args:
+        host: DNS name or IP address (IPv6 in brackets), without scheme and port.
+        allowed: The installation's allowlist. `.example.com` matches all subdomains. A name or address matches exactly.
+            A `:<port>` suffix restricts the entry to that port.
+    """
+    name = host.lower().removesuffix(".")
+    if not _HOST.fullmatch(name):
+        # An invalid name could end in an allowed domain but lead elsewhere: "evil.example/.snowflakecomputing.com".
+        return f"{host!r} is no host name or IP address"
+    if any(_matches_entry(name, port, entry.strip().lower()) for entry in allowed):
+        return None
+    return (
+        f"host {name}:{port} is not one that this installation of Freehold connects to: "
+        "ask who runs it to add the host to allowedHosts"
+    )
+
+
+def allowed_domains(allowed: Iterable[str]) -> Iterator[str]:
+    """Yield the domains whose subdomains are allowed on any port, each with its leading dot."""
+    entries = (entry.strip().lower() for entry in allowed)
+    return (entry for entry in entries if entry.startswith(".") and ":" not in entry)
+
+
+def _matches_entry(name: str, port: int, entry: str) -> bool:
+    parts = _ALLOWLIST_ENTRY.fullmatch(entry)
+    if parts is None or parts["port"] not in (None, str(port)):
+        return False
+    host = parts["host"]
+    return name.endswith(host) if host.startswith(".") else name == host
+
+
+HTTPS_PORT = 443
+
+_URL = re.compile(r"https://(?P<host>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(?::(?P<port>[0-9]{1,5}))?(?:[/?].*)?")
+"""Matches URLs whose host is the same for every parser: no user info, and no backslash before the path."""
+
+
+@dataclass(frozen=True, slots=True)
+class LoginPolicy:
+    """The installation's login restrictions.
+
+    Attributes:
+        allowed_hosts: Host allowlist, in the format of `check_host`.
+        workload_identity_namespaces: Namespaces whose ProviderConfigs may use Freehold's own workload identity, with
+            all the privileges that any account grants to it.
+        token_file: Path of the workload identity token, or None if there is none.
+    """
+
+    allowed_hosts: tuple[str, ...]
+    workload_identity_namespaces: frozenset[str] = frozenset()
+    token_file: Path | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class LoginDenial:
+    """A violation of the login policy.
+
+    Attributes:
+        reason: Condition reason.
+        message: The field, the problem and its remedy.
+    """
+
+    reason: Literal["HostNotAllowed", "WorkloadIdentityNotAllowed"]
+    message: str
+
+
+def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -> LoginDenial | None:
+    """Return the reason the ProviderConfig in `namespace` may not log in, or None."""
+    if spec.authentication_type == "WorkloadIdentity" and namespace not in policy.workload_identity_namespaces:
+        return LoginDenial(
+            "WorkloadIdentityNotAllowed",
+            f"spec.authenticationType: namespace {namespace} may not log in by the workload identity of this "
+            "installation of Freehold: use a Secret of your own, or ask who runs it to add the namespace to "
+            "workloadIdentity.namespaces",
+        )
+    for field, name, port in _destinations(spec):
+        if reason := check_host(name, port, policy.allowed_hosts):
+            return LoginDenial("HostNotAllowed", f"spec.{field}: {reason}")
+    return None
+
+
+def account_name(spec: ProviderConfigSpec) -> str:
+    """The account as ORGANIZATION-ACCOUNT, or a legacy locator."""
+    return spec.account or f"{spec.organization_name}-{spec.account_name}"
+
+
+def account_address(spec: ProviderConfigSpec) -> tuple[str, int]:
+    """Return the account's host and port. Underscores become hyphens ("Connecting with a URL" in the Snowflake
+    documentation).
+    """
+    port = spec.port or HTTPS_PORT
+    if spec.host:
+        return spec.host, port
+    name = f"{account_name(spec)}.{spec.region}" if spec.region else account_name(spec)
+    domain = "snowflakecomputing.cn" if spec.region and spec.region.startswith("cn-") else "snowflakecomputing.com"
+    return f"{name}.{domain}".lower().replace("_", "-"), port
+
+
+def _destinations(spec: ProviderConfigSpec) -> Iterator[tuple[str, str, int]]:
+    """Yield (field, host, port) for each endpoint that a login would connect to."""
+    yield "host" if spec.host else "account", *account_address(spec)
+    if spec.oauth:
+        url = _URL.fullmatch(spec.oauth.token_request_url)
+        # Pass a malformed URL on as the host, so that the host check rejects it.
+        host, port = (url["host"], url["port"]) if url else (spec.oauth.token_request_url, None)
+        yield "oauth.tokenRequestURL", host, int(port or HTTPS_PORT)
+    if spec.proxy:
+        yield "proxy.host", spec.proxy.host, spec.proxy.port

@@ -1,0 +1,288 @@
+"""Builders and parsers for bindings: grants and other settings that are applied to objects instead of created.
+
+A binding is written in SQL syntax and has exactly one spelling. A grant is identified by its privilege, securable and
+grantee. Ownership, a policy attachment and a tag value hold one value at a time, so their identity excludes the value.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding, Name
+
+BindingPart = tuple[str | Name, ...]
+"""A part of a binding, such as a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
+
+ACCOUNT: BindingPart = ("ACCOUNT",)
+"""The account itself."""
+INHERITED = "INHERITED"
+"""Leading keyword of a grant that objects inherit from their container."""
+
+_TYPE_SYNONYMS: Mapping[str, str] = {
+    "ICEBERG TABLE": "TABLE",
+    "HYBRID TABLE": "TABLE",
+    "MATERIALIZED VIEW": "VIEW",
+    "VOLUME": "EXTERNAL VOLUME",
+}
+"""Object types that GRANT treats as another type. ON ALL and ON FUTURE keep them distinct."""
+_PRIVILEGE_SYNONYMS: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
+"""Canonical names of privileges (for listings, see behavior change 1926 in the Snowflake documentation)."""
+_CONNECTORS = frozenset({"ON", "TO", "IN", "OF"})
+"""Keywords that join the parts of a binding and must not appear inside a part."""
+
+
+def object_part(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> BindingPart:
+    """Build the part for one object: `TABLE "DB"."S"."T"`.
+
+    Args:
+        object_type: SQL keywords of the type. Synonyms are normalized.
+        parts: Exact name parts, outermost first.
+        arguments: Signature of a function or procedure.
+
+    Raises:
+        InvalidName: The type or name is invalid.
+    """
+    keywords = _normalize_type(object_type)
+    return (_TYPE_SYNONYMS.get(keywords, keywords), Name(parts, arguments))
+
+
+def all_in(plural: str, container: BindingPart) -> BindingPart:
+    """Build the part for all existing objects of a type: `ALL TABLES IN SCHEMA "DB"."S"`."""
+    return _join(f"ALL {_normalize_type(plural)} IN", container)
+
+
+def future_in(plural: str, container: BindingPart) -> BindingPart:
+    """Build the part for future objects of a type: `FUTURE TABLES IN SCHEMA "DB"."S"`."""
+    return _join(f"FUTURE {_normalize_type(plural)} IN", container)
+
+
+def parse_database_future_grant(binding: Binding) -> tuple[str, str] | None:
+    """Return (plural type, database name) for a database-level future grant, or None for other bindings."""
+    match binding.elements:
+        case (str(keywords), Name((database,)), *_) if matched := re.search(r" ON FUTURE (.+) IN DATABASE$", keywords):
+            return matched[1], database
+    return None
+
+
+def inherited_in(plural: str, container: BindingPart) -> BindingPart:
+    """Build the part for all existing and future objects of a type, for use with `grant`."""
+    return _join(INHERITED, all_in(plural, container))
+
+
+def is_inherited(name: Name | Binding) -> bool:
+    """Return True if the name is a grant on a part built by `inherited_in`."""
+    return isinstance(name, Binding) and str(name.elements[0]).startswith(f"{INHERITED} ")
+
+
+def grant(privilege: str, securable: BindingPart, grantee: BindingPart) -> Binding:
+    """Build `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`. INHERITED moves in front of the privilege."""
+    first, _, rest = str(securable[0]).partition(" ")
+    if first == INHERITED:
+        privilege, securable = f"{INHERITED} {privilege}", (rest, *securable[1:])
+    return Binding(_join(f"{normalize_privilege(privilege)} ON", securable, "TO", grantee))
+
+
+def normalize_privilege(text: str) -> str:
+    """Return the canonical spelling of a privilege."""
+    keywords = _normalize_keywords(text)
+    return _PRIVILEGE_SYNONYMS.get(keywords, keywords)
+
+
+def ownership(securable: BindingPart) -> Binding:
+    """Build `OWNERSHIP ON TABLE "DB"."S"."T"`. The owner is omitted because there is only one at a time."""
+    return Binding(_join("OWNERSHIP ON", securable))
+
+
+def parse_ownership(binding: Binding) -> BindingPart:
+    """Return the securable of a binding built by `ownership`."""
+    first, *rest = binding.elements
+    return (str(first).removeprefix("OWNERSHIP ON "), *rest)
+
+
+def assignment(role: BindingPart, grantee: BindingPart) -> Binding:
+    """Build `ROLE "A" TO USER "U"`."""
+    return Binding(_join(*role, "TO", grantee))
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedGrant:
+    """A parsed privilege grant.
+
+    Attributes:
+        grantee_type: SQL keywords of the grantee's type, such as `DATABASE ROLE`.
+    """
+
+    privilege: str
+    securable: BindingPart
+    grantee_type: str
+    grantee: Name
+
+    @property
+    def parts(self) -> tuple[str, ...]:
+        """Name parts of the securable object or container. Empty for the account."""
+        return next((each.parts for each in self.securable if isinstance(each, Name)), ())
+
+    @property
+    def type_and_name(self) -> tuple[str, Name]:
+        """Type and name of the securable. Raises ValueError if it has no name."""
+        match self.securable:
+            case (str(keywords), Name() as name):
+                return keywords, name
+        raise ValueError(f"not on an object: {self}")
+
+
+def parse_grant(binding: Binding) -> ParsedGrant:
+    """Parse a binding built by `grant`."""
+    match binding.elements:
+        case (str(first), Name() as securable, str(to), Name() as grantee):
+            privilege, _, keywords = first.partition(" ON ")
+            return ParsedGrant(privilege, (keywords, securable), to.removeprefix("TO "), grantee)
+        case (str(first), Name() as grantee):
+            privilege, _, rest = first.partition(" ON ")
+            keywords, _, to = rest.rpartition(" TO ")
+            return ParsedGrant(privilege, (keywords,), to, grantee)
+    raise ValueError(f"not the grant of a privilege: {binding}")
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedAssignment:
+    """A parsed role assignment.
+
+    Attributes:
+        role_type: SQL keywords of the role's type, such as `DATABASE ROLE`.
+        grantee_type: SQL keywords of the grantee's type.
+    """
+
+    role_type: str
+    role: Name
+    grantee_type: str
+    grantee: Name
+
+
+def parse_assignment(binding: Binding) -> ParsedAssignment:
+    """Parse a binding built by `assignment`."""
+    match binding.elements:
+        case (str(role_type), Name() as role, str(keywords), Name() as grantee):
+            return ParsedAssignment(role_type, role, keywords.removeprefix("TO "), grantee)
+    raise ValueError(f"not the assignment of a role: {binding}")
+
+
+def to_revoke_syntax(binding: Binding) -> Binding:
+    """Convert a grant or assignment to REVOKE syntax: `SELECT ON TABLE "T" FROM ROLE "R"`."""
+    *before, keywords, grantee = binding.elements
+    if not isinstance(keywords, str):
+        raise TypeError(f"not a slot that ends with a grantee: {binding}")
+    left, to, right = keywords.rpartition("TO ")
+    if not to:
+        raise ValueError(f"not a slot that gives somebody something: {binding}")
+    return Binding((*before, f"{left}FROM {right}", grantee))
+
+
+def attachment(policy_type: str, target: BindingPart) -> Binding:
+    """Build a policy attachment: `NETWORK POLICY OF ACCOUNT`, `MASKING POLICY OF TABLE "T" COLUMN "C"`."""
+    return Binding(_join(f"{_normalize_type(policy_type)} OF", target))
+
+
+@dataclass(frozen=True, slots=True)
+class AttachmentTarget:
+    """The object or column that a policy or tag is set on.
+
+    Attributes:
+        type: SQL keywords of the type, such as `TABLE`.
+        name: None for the account.
+        column: Column of a table or view, or None for the whole object.
+    """
+
+    type: str
+    name: Name | None = None
+    column: str | None = None
+
+
+def parse_attachment_target(binding: Binding) -> AttachmentTarget:
+    """Return the object or column that a policy attachment or tag value is set on."""
+    if isinstance(binding.elements[-1], str):
+        return AttachmentTarget(_trailing_type(binding.elements[-1]))
+    *before, keywords, name = binding.elements
+    if keywords == "COLUMN" and isinstance(name, Name) and isinstance(before[-2], str) and isinstance(before[-1], Name):
+        return AttachmentTarget(_trailing_type(before[-2]), before[-1], name.parts[0])
+    if isinstance(keywords, str) and isinstance(name, Name):
+        return AttachmentTarget(_trailing_type(keywords), name)
+    raise ValueError(f"not something that is set on something else: {binding}")
+
+
+def _trailing_type(keywords: str) -> str:
+    """Return the object type at the end of `MASKING POLICY OF TABLE` or `ON WAREHOUSE`."""
+    tokens = keywords.split()
+    return " ".join(tokens[max(index for index, word in enumerate(tokens) if word in _CONNECTORS) + 1 :])
+
+
+def parse_tag(binding: Binding) -> Name:
+    """Return the tag of a binding built by `tag_value`."""
+    match binding.elements:
+        case ("TAG", Name() as name, *_):
+            return name
+    raise ValueError(f"not the value of a tag: {binding}")
+
+
+def column(relation: BindingPart, name: str) -> BindingPart:
+    """Build the part for a column: `TABLE "DB"."S"."T" COLUMN "C"`."""
+    return (*relation, "COLUMN", Name((name,)))
+
+
+def tag_value(tag: tuple[str, str, str], target: BindingPart) -> Binding:
+    """Build `TAG "DB"."S"."T" ON TABLE "DB"."S"."X" COLUMN "C"`."""
+    return Binding(_join("TAG", Name(tag), "ON", target))
+
+
+def constraint(type_: str, name: str, table: BindingPart) -> Binding:
+    """Build `PRIMARY KEY "PK" ON TABLE "DB"."S"."T"`. Constraints of all types share one namespace per table."""
+    return Binding(_join(_normalize_keywords(type_), Name((name,)), "ON", table))
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedConstraint:
+    """A parsed table constraint.
+
+    Attributes:
+        type: SQL keywords of the type, such as `FOREIGN KEY`.
+    """
+
+    type: str
+    name: str
+    table: Name
+
+
+def parse_constraint(binding: Binding) -> ParsedConstraint:
+    """Parse a binding built by `constraint`."""
+    match binding.elements:
+        case (str(keywords), Name((name,)), "ON TABLE", Name() as table):
+            return ParsedConstraint(keywords, name, table)
+    raise ValueError(f"not a constraint: {binding}")
+
+
+def _join(*pieces: str | Name | BindingPart) -> BindingPart:
+    """Concatenate parts, merging adjacent keywords into one string."""
+    joined: list[str | Name] = []
+    for piece in pieces:
+        for each in piece if isinstance(piece, tuple) else (piece,):
+            if joined and isinstance(each, str) and isinstance(joined[-1], str):
+                joined[-1] += f" {each}"
+            else:
+                joined.append(each)
+    return tuple(joined)
+
+
+def _normalize_type(text: str) -> str:
+    """Normalize an object type, which SHOW returns with underscores."""
+    return _normalize_keywords(text.replace("_", " "))
+
+
+def _normalize_keywords(text: str) -> str:
+    """Convert keywords to uppercase with single spaces. Raises InvalidName if they are empty or contain a connector."""
+    keywords = text.upper().split()
+    if not keywords or not _CONNECTORS.isdisjoint(keywords):
+        raise InvalidName(f"not a privilege or type of object: {text!r}")
+    return " ".join(keywords)

@@ -1,0 +1,265 @@
+"""Lexer and structural checks for user-provided SQL, such as a policy body, view query or task statement.
+
+The SQL is embedded verbatim in generated statements, so it must be self-contained and end unambiguously. Only its
+structure is checked. Snowflake validates names and functions. Keywords inside strings, quoted identifiers and comments
+are ignored, and block comments do not nest.
+
+Sources: "String & binary data types" and "Identifier requirements" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from freehold.base import sql
+from freehold.base.identifiers import needs_quotes, unquote
+from freehold.base.sql import Sql
+
+_LEXEMES = re.compile(
+    r"""
+      (?P<space>\s+ | /\*.*?\*/)
+    | (?P<remark>(?:--|//)[^\n]*)
+    | (?P<string>'(?:[^'\\]|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
+    | (?P<name>"(?:[^"]|"")*+")
+    | (?P<open>'|"|\$\$|/\*)
+    | (?P<word>[\w$]+)
+    | (?P<sign>.)
+    """,
+    re.VERBOSE | re.DOTALL,
+)
+_OPENER_DESCRIPTIONS = {"'": "a string", '"': "a quoted name", "$$": "a string in $$", "/*": "a comment"}
+_AMBIGUOUS_LINE_BREAK = re.compile("\r(?!\n|$)|[\v\f\x85\u2028\u2029]")
+"""Characters that only some parsers treat as line breaks."""
+
+_BRACKET_PAIRS = {")": "(", "]": "[", "}": "{"}
+_QUERY_KEYWORDS = frozenset({"SELECT", "WITH"})
+_BLOCK_KEYWORDS = frozenset({"BEGIN", "DECLARE"})
+_RESERVED_VERBS = frozenset({"ALTER", "CREATE", "DELETE", "DROP", "GRANT", "REVOKE", "UPDATE"})
+_UNRESERVED_VERBS = frozenset(
+    {"BEGIN", "CALL", "COPY", "DECLARE", "EXECUTE", "INSERT", "MERGE", "TRUNCATE", "UNDROP", "USE"}
+)
+"""Keywords that start a statement but can also name a column or function."""
+_INFIX_KEYWORDS = frozenset({
+    "AND", "BETWEEN", "COLLATE", "ESCAPE", "ILIKE", "IN", "IS", "LIKE", "NOT", "OR", "REGEXP", "RLIKE",
+})  # fmt: skip
+_CONTINUATION_KEYWORDS = _INFIX_KEYWORDS | {"ALL", "ANY", "CASE", "DISTINCT", "ELSE", "EXISTS", "FROM", "THEN", "WHEN"}
+"""Keywords that cannot end an expression."""
+
+
+class InvalidBody(ValueError):
+    """The SQL is not self-contained and cannot be embedded in a statement safely."""
+
+
+@dataclass(frozen=True, slots=True)
+class Token:
+    """A token other than whitespace or a comment.
+
+    Attributes:
+        kind: One of string, name, word or sign.
+        text: The source text. Words are converted to uppercase.
+        line: Line on which the token starts, counted from 1.
+        depth: Number of enclosing brackets. The outermost brackets themselves have depth 0.
+        start: Offset of the first character.
+        end: Offset after the last character.
+    """
+
+    kind: str
+    text: str
+    line: int
+    depth: int
+    start: int
+    end: int
+
+    @property
+    def display_text(self) -> str:
+        """The token for messages. A string's content is omitted because it may be a credential."""
+        return "a string" if self.kind == "string" else self.text
+
+    @property
+    def ends_operand(self) -> bool:
+        """True if an operand can end with this token."""
+        return (
+            self.text in _BRACKET_PAIRS
+            if self.kind == "sign"
+            else self.kind != "word" or self.text not in _CONTINUATION_KEYWORDS
+        )
+
+    @property
+    def is_name(self) -> bool:
+        """True for a quoted identifier, or a word that is not an infix operator."""
+        return self.kind == "name" or (self.kind == "word" and self.text not in _INFIX_KEYWORDS)
+
+
+def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
+    """Validate a policy body or a condition.
+
+    Args:
+        clauses: Uppercase keywords of the `KEYWORD = value` clauses that follow the expression in its statement. The
+            expression must not contain them.
+
+    Raises:
+        InvalidBody: The SQL is not exactly one complete expression.
+    """
+    tokens = tokenize(text)
+    _check_no_semicolon(tokens, "an expression")
+    first, last = tokens[0], tokens[-1]
+    if first.text in _QUERY_KEYWORDS:
+        raise InvalidBody(f"an expression is needed, and {first.text} begins a query: put it in parentheses")
+    if first.text in _RESERVED_VERBS or (first.text in _UNRESERVED_VERBS and len(tokens) > 1 and tokens[1].is_name):
+        raise InvalidBody(f"an expression is needed, and {first.text} begins a statement")
+    if comma := next((each for each in tokens if each.text == "," and not each.depth), None):
+        raise InvalidBody(f"one expression is needed, and a comma in line {comma.line} separates two")
+    if not last.ends_operand:
+        raise InvalidBody(f"it ends with {last.text}, so what follows it would become part of it")
+    if len(list(_find_keyword(tokens, "CASE"))) > len(list(_find_keyword(tokens, "END"))):
+        raise InvalidBody("a CASE has no END")
+    for before, keyword, after in zip(tokens, tokens[1:], tokens[2:], strict=False):
+        if keyword.text in clauses and not keyword.depth and before.ends_operand and after.text == "=":
+            raise InvalidBody(
+                f"{keyword.text} = in line {keyword.line} isn't part of an expression: it has its own field"
+            )
+
+
+def check_query(text: str) -> None:
+    """Validate a view query. A trailing semicolon is allowed.
+
+    Raises:
+        InvalidBody: The SQL is not exactly one complete query.
+    """
+    tokens = _without_trailing_semicolon(tokenize(text))
+    _check_no_semicolon(tokens, "a query")
+    first = next((each for each in tokens if each.text != "("), tokens[0])
+    if first.text not in _QUERY_KEYWORDS:
+        raise InvalidBody(f"a query begins with SELECT or WITH, not with {first.display_text}")
+
+
+def check_statement(text: str) -> None:
+    """Validate a task statement or scripting block. A trailing semicolon is allowed.
+
+    Raises:
+        InvalidBody: The SQL is not exactly one complete statement.
+    """
+    tokens = _without_trailing_semicolon(tokenize(text))
+    if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
+        _check_no_semicolon(tokens, "a statement that is no BEGIN ... END block")
+    elif any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
+        raise InvalidBody(
+            f"a block ends with END, and this one goes on with {tokens[-1].display_text} in line {tokens[-1].line}"
+        )
+
+
+def check_source(text: str) -> None:
+    """Validate the source code of a function or procedure in any language, which is sent as a string literal.
+
+    Raises:
+        InvalidBody: The source is empty or contains characters that a string cannot hold.
+    """
+    _check_characters(text)
+    if not text.strip():
+        raise InvalidBody("it is empty")
+
+
+def to_sql(text: str) -> Sql:
+    """Convert validated SQL for embedding. A newline is appended if a line comment could hide what follows."""
+    stripped = text.strip()
+    last_line = stripped[stripped.rfind("\n") + 1 :]
+    return sql.keywords(f"{stripped}\n" if "--" in last_line or "//" in last_line else stripped)
+
+
+def canonical_tokens(text: str) -> tuple[str, ...]:
+    """Return normalized tokens for comparison. Invalid SQL is returned unchanged, as a single token.
+
+    Words are converted to uppercase. Unnecessary quotes, whitespace and comments are removed.
+    """
+    try:
+        tokens = tokenize(text)
+    except InvalidBody:
+        return (text,)
+    return tuple(_normalize_identifier(each.text) if each.kind == "name" else each.text for each in tokens)
+
+
+def strip_semicolon(text: str) -> str:
+    """Remove a trailing semicolon and any comments after it. Invalid SQL is returned unchanged."""
+    try:
+        tokens = tokenize(text)
+    except InvalidBody:
+        return text
+    return text if _without_trailing_semicolon(tokens) is tokens else text[: tokens[-1].start]
+
+
+def extract_body(ddl: str) -> str | None:
+    """Return the text after the first top-level AS of a CREATE statement, or None. AS is a reserved word."""
+    try:
+        tokens = tokenize(ddl)
+    except InvalidBody:
+        return None
+    end = next((each.end for each in tokens if each.kind == "word" and each.text == "AS" and not each.depth), None)
+    return None if end is None else ddl[end:].strip()
+
+
+def _normalize_identifier(quoted: str) -> str:
+    name = unquote(quoted)
+    return quoted if needs_quotes(name) else name
+
+
+def tokenize(text: str) -> Sequence[Token]:
+    """Return the tokens of the SQL. Raises InvalidBody if there are none or a quote or bracket is unbalanced."""
+    _check_characters(text)
+    tokens = tuple(_scan(text))
+    if not tokens:
+        raise InvalidBody("it is empty, but for blanks and comments")
+    return tokens
+
+
+def _check_characters(text: str) -> None:
+    if "\0" in text:
+        raise InvalidBody("it holds a NUL character")
+    try:
+        text.encode()
+    except UnicodeEncodeError as error:
+        raise InvalidBody("it isn't valid Unicode: it holds half of a surrogate pair") from error
+
+
+def _scan(text: str) -> Iterator[Token]:
+    line, open_brackets = 1, list[Token]()
+    for lexeme in _LEXEMES.finditer(text):
+        kind, value = str(lexeme.lastgroup), lexeme[0]
+        if kind == "open":
+            raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} that begins in line {line} has no certain end")
+        if kind == "remark" and _AMBIGUOUS_LINE_BREAK.search(value):
+            raise InvalidBody(
+                f"the comment in line {line} holds a line break that isn't LF: where it ends is uncertain"
+            )
+        if kind == "word" and "$$" in value:
+            raise InvalidBody(f"$$ in line {line} stands right beside a word: whether it begins a string is uncertain")
+        if kind not in ("space", "remark"):
+            if value in _BRACKET_PAIRS and (not open_brackets or open_brackets.pop().text != _BRACKET_PAIRS[value]):
+                raise InvalidBody(f"{value} in line {line} closes nothing")
+            token = Token(
+                kind, value.upper() if kind == "word" else value, line, len(open_brackets), lexeme.start(), lexeme.end()
+            )
+            if value in _BRACKET_PAIRS.values():
+                open_brackets.append(token)
+            yield token
+        line += value.count("\n")
+    if open_brackets:
+        raise InvalidBody(f"{open_brackets[-1].text} in line {open_brackets[-1].line} is never closed")
+
+
+def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
+    return tokens[:-1] if tokens[-1].text == ";" and len(tokens) > 1 else tokens
+
+
+def _check_no_semicolon(tokens: Sequence[Token], description: str) -> None:
+    for token in tokens:
+        if token.text == ";":
+            raise InvalidBody(f"; in line {token.line} ends {description}, and nothing may follow or be ended here")
+
+
+def _find_keyword(tokens: Sequence[Token], word: str) -> Iterator[Token]:
+    """Yield the occurrences of a keyword. After a dot or colon the word is an identifier and is skipped."""
+    for before, token in zip((None, *tokens), tokens, strict=False):
+        if token.kind == "word" and token.text == word and (before is None or before.text not in (".", ":")):
+            yield token

@@ -1,0 +1,151 @@
+"""Validation of privileges against object types.
+
+Snowflake adds privileges often, so an unknown privilege is accepted. A known privilege is accepted only on the types
+that support it. Sources: "Access control privileges" and "GRANT <privileges>" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from freehold.snowflake.sql.securables import SECURABLES
+
+_ACCOUNTADMIN_ONLY = frozenset({
+    "BIND SERVICE ENDPOINT", "CREATE ACCOUNT", "CREATE API INTEGRATION", "CREATE APPLICATION",
+    "CREATE APPLICATION PACKAGE", "CREATE COMPUTE POOL", "CREATE DATA CONNECTIVITY PROXY", "CREATE DATABASE",
+    "CREATE FAILOVER GROUP", "CREATE INTEGRATION", "CREATE LISTING", "CREATE NOTIFICATION INTEGRATION",
+    "CREATE PREVIEW APPLICATION", "CREATE REPLICATION GROUP", "CREATE SHARE", "CREATE STORAGE INTEGRATION",
+    "CREATE WAREHOUSE", "EXECUTE ALERT", "EXECUTE AUTO CLASSIFICATION", "EXECUTE MANAGED TASK", "EXECUTE TASK",
+    "IMPORT ORGANIZATION USER GROUPS", "IMPORT SHARE", "MANAGE LISTING AUTO FULFILLMENT", "MANAGE WAREHOUSES",
+    "MONITOR EXECUTION", "MONITOR USAGE", "OVERRIDE SHARE RESTRICTIONS",
+})  # fmt: skip
+"""Account privileges that "must be granted by the ACCOUNTADMIN role". MANAGE GRANTS is not sufficient."""
+
+_ACCOUNT_PRIVILEGES = frozenset({
+    "APPLY CONTACT", "APPLY PACKAGES POLICY", "APPLY TAG", "ATTACH POLICY", "AUDIT", "CANCEL QUERY",
+    "EXECUTE DATA METRIC FUNCTION", "EXECUTE MANAGED ALERT", "IMPERSONATE", "IMPORT LISTING",
+    "IMPORT ORGANIZATION LISTING", "MANAGE ACCOUNT SUPPORT CASES", "MANAGE ACCOUNTS",
+    "MANAGE APPLICATION SPECIFICATIONS", "MANAGE CALLER GRANTS", "MANAGE CORTEX EXTENSION SECURITY SCAN",
+    "MANAGE EVENT SHARING", "MANAGE GRANTS", "MANAGE ORGANIZATION SUPPORT CASES", "MANAGE POLARIS CONNECTIONS",
+    "MANAGE SHARE TARGET", "MANAGE USER SUPPORT CASES", "MANAGE VISIBILITY", "MODIFY LOG EVENT LEVEL",
+    "MODIFY LOG LEVEL", "MODIFY METRIC LEVEL", "MODIFY SESSION LOG EVENT LEVEL", "MODIFY SESSION LOG LEVEL",
+    "MODIFY SESSION METRIC LEVEL", "MODIFY SESSION TRACE LEVEL", "MODIFY TRACE LEVEL", "MONITOR",
+    "MONITOR CORTEX EXTENSIONS", "MONITOR ROLE", "MONITOR SECURITY", "MONITOR USER", "PURCHASE DATA EXCHANGE LISTING",
+    "READ SESSION", "READ UNREDACTED ERROR TABLE", "REPLICATE", "RESOLVE ALL", "USE AI FUNCTIONS", "VIEW LINEAGE",
+    *(
+        f"APPLY {each} POLICY"
+        for each in (
+            "AGGREGATION", "AUTHENTICATION", "JOIN", "MASKING", "PASSWORD", "PRIVACY", "PROJECTION", "ROW ACCESS",
+            "SESSION", "STORAGE LIFECYCLE",
+        )
+    ),
+    *(each for each in _ACCOUNTADMIN_ONLY if not each.startswith("CREATE ")),
+})  # fmt: skip
+"""Account privileges, excluding CREATE privileges."""
+
+_PRIVILEGES_BY_TYPE: Mapping[str, Collection[str] | None] = {
+    "ACCOUNT": _ACCOUNT_PRIVILEGES,
+    **{each.keyword: each.privileges for each in SECURABLES.values()},
+}
+"""Privileges by object type, excluding CREATE privileges. None if they are not documented."""
+
+_CONTAINER_BY_CREATE_PRIVILEGE: Mapping[str, str] = {
+    **{f"CREATE {each.keyword}": each.scope.upper() for each in SECURABLES.values()},
+    **{each: "ACCOUNT" for each in _ACCOUNTADMIN_ONLY if each.startswith("CREATE ")},
+    **dict.fromkeys(("CREATE ORGANIZATION LISTING", "CREATE ORGANIZATION PROFILE"), "ACCOUNT"),
+    "CREATE DATA EXCHANGE LISTING": "ACCOUNT",
+    "CREATE TEMPORARY TABLE": "SCHEMA",
+}
+"""Container type on which each CREATE privilege is granted."""
+
+_CLASS_PRIVILEGE_PREFIX = "CREATE SNOWFLAKE."
+_CONTAINER_DESCRIPTIONS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
+_KNOWN_PRIVILEGES = frozenset(
+    privilege for privileges in _PRIVILEGES_BY_TYPE.values() for privilege in privileges or ()
+)
+_ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
+_NOT_IN_ALL = frozenset({"IMPORTED PRIVILEGES", "MANAGE GRANTS", "REFERENCE_USAGE"})
+_UNEXPANDABLE_TYPES = {
+    "ACCOUNT": "MANAGE GRANTS and others among them are the account itself",
+    "STAGE": "an internal stage has READ and WRITE, an external one USAGE",
+    "TAG": "Snowflake knows no ALL there",
+}
+"""Object types on which ALL PRIVILEGES cannot be expanded, with the reason."""
+
+
+class InvalidPrivilege(ValueError):
+    """The privilege cannot be granted on the object type."""
+
+
+def check_privilege(privilege: str, object_type: str) -> None:
+    """Verify that the privilege can be granted on the object type. Both are case-insensitive.
+
+    Raises:
+        InvalidPrivilege: The privilege cannot be granted on this type.
+    """
+    normalized, securable = _normalize(privilege), _normalize(object_type)
+    if normalized == "OWNERSHIP":
+        raise InvalidPrivilege("OWNERSHIP is transferred and not granted: declare who owns the object instead")
+    grantable = _PRIVILEGES_BY_TYPE.get(securable)
+    if grantable is None or normalized in _ALL_SPELLINGS or normalized in grantable:
+        return
+    if normalized.startswith("CREATE "):
+        _check_container(normalized, securable)
+    elif normalized in _KNOWN_PRIVILEGES:
+        hint = f"what can be granted on it is {', '.join(sorted(grantable))}" if grantable else "nothing can"
+        raise InvalidPrivilege(f"{normalized} can't be granted on {securable}: {hint}")
+
+
+def _check_container(privilege: str, securable: str) -> None:
+    """Verify the container type of a CREATE privilege. An unknown one is accepted on any container."""
+    container = (
+        "SCHEMA" if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) else _CONTAINER_BY_CREATE_PRIVILEGE.get(privilege)
+    )
+    if securable == container or (container is None and securable in _CONTAINER_DESCRIPTIONS):
+        return
+    expected = _CONTAINER_DESCRIPTIONS[container] if container else ", ".join(_CONTAINER_DESCRIPTIONS.values())
+    raise InvalidPrivilege(f"{privilege} is granted on {expected}, not on {securable}")
+
+
+def expand_all_privileges(object_type: str) -> tuple[str, ...]:
+    """Return the sorted known privileges that ALL PRIVILEGES includes on a (case-insensitive) object type.
+
+    Raises:
+        InvalidPrivilege: ALL PRIVILEGES cannot be expanded for this type.
+    """
+    securable = _normalize(object_type)
+    if reason := _UNEXPANDABLE_TYPES.get(securable):
+        raise InvalidPrivilege(f"all privileges on {securable} aren't granted as one, for {reason}: name each")
+    grantable = _PRIVILEGES_BY_TYPE.get(securable)
+    if not grantable:
+        raise InvalidPrivilege(f"it isn't known which privileges there are on {securable}: name each")
+    create_privileges = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
+    return tuple(sorted({*grantable, *create_privileges} - _NOT_IN_ALL))
+
+
+def requires_accountadmin(privilege: str, object_type: str) -> bool:
+    """Return True if only ACCOUNTADMIN can grant the privilege on the object type. Both are case-insensitive."""
+    return _normalize(object_type) == "ACCOUNT" and _normalize(privilege) in _ACCOUNTADMIN_ONLY
+
+
+def show_grants_names(privilege: str) -> tuple[str, ...]:
+    """Return the names under which SHOW GRANTS may list an uppercase privilege.
+
+    A built-in class may be listed without its database and schema: CREATE SNOWFLAKE.ML.FORECAST as CREATE FORECAST.
+    """
+    short = f"CREATE {privilege.rpartition('.')[2]}"
+    if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) and short not in _CONTAINER_BY_CREATE_PRIVILEGE:
+        return privilege, short
+    return ("USAGE" if privilege == "IMPORTED PRIVILEGES" else privilege,)
+
+
+def privilege_warnings(privilege: str, object_type: str) -> tuple[str, ...]:
+    """Return a warning if a privilege that passed `check_privilege` is unknown to this release."""
+    normalized = _normalize(privilege)
+    if normalized in _KNOWN_PRIVILEGES | _ALL_SPELLINGS or normalized.startswith("CREATE "):
+        return ()
+    return (f"{normalized} on {_normalize(object_type)} isn't a privilege that this release knows: is it spelt right?",)
+
+
+def _normalize(text: str) -> str:
+    return " ".join(text.upper().split())

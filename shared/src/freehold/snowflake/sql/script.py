@@ -1,0 +1,244 @@
+"""Splitting of user-provided SQL scripts into statements, and keyword-based checks on them.
+
+The checks guard against mistakes and are not a security boundary, because a called procedure can do anything. The
+boundary is the role that runs the statements.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Self
+
+from freehold.base.identity import digest
+from freehold.base.sql import Sql
+from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.lexer import InvalidBody, Token
+
+MAX_STATEMENTS = 100
+"""Maximum number of statements in a script. Progress is recorded for each statement."""
+
+_TRANSACTION_MARKERS = frozenset({"", ";", "TRANSACTION", "WORK", "NAME"})
+"""Tokens after BEGIN that indicate a transaction instead of a block."""
+_CONTROL_KEYWORDS = frozenset({"IF", "FOR", "WHILE", "LOOP", "REPEAT"})
+"""Tokens after END that indicate a control structure instead of BEGIN or CASE."""
+_BLOCK_PREDECESSORS = frozenset({"", ";", "BEGIN", "THEN", "ELSE", "DO", "LOOP", "REPEAT"})
+"""Tokens that can precede a nested block."""
+
+_READ_ONLY_VERBS = frozenset({"DESC", "DESCRIBE", "LIST", "LS", "SELECT", "SHOW", "WITH"})
+_DESTRUCTIVE: tuple[tuple[str, ...], ...] = (
+    *(("DROP",), ("TRUNCATE",), ("DELETE",), ("REMOVE",), ("RM",)),
+    *(("OR", "REPLACE"), ("INSERT", "OVERWRITE"), ("EXECUTE", "IMMEDIATE")),
+)
+"""Keyword sequences that may destroy data. EXECUTE IMMEDIATE is included because its SQL cannot be inspected."""
+_PRIVILEGE_VERBS = frozenset({"GRANT", "REVOKE"})
+"""Statements in which the destructive keywords are privilege names."""
+
+_SESSION_REASON = "it changes a session that other resources use: set useRole or context"
+_TRANSACTION_REASON = "each statement commits by itself: write one BEGIN ... END block"
+_FILE_TRANSFER_REASON = "it would move files of the controller"
+_REJECTED_PREFIXES: Mapping[tuple[str, ...], str] = {
+    ("BEGIN",): _TRANSACTION_REASON,
+    ("START", "TRANSACTION"): _TRANSACTION_REASON,
+    ("COMMIT",): _TRANSACTION_REASON,
+    ("ROLLBACK",): _TRANSACTION_REASON,
+    ("USE",): _SESSION_REASON,
+    ("ALTER", "SESSION"): _SESSION_REASON,
+    ("SET",): _SESSION_REASON,
+    ("UNSET",): _SESSION_REASON,
+    ("PUT",): _FILE_TRANSFER_REASON,
+    ("GET",): _FILE_TRANSFER_REASON,
+}
+"""Statement prefixes that are always rejected, with the reason."""
+
+_KNOWN_VERBS = frozenset({
+    *("ALTER", "BEGIN", "CALL", "COMMENT", "COPY", "CREATE", "DECLARE", "DELETE", "DROP", "EXECUTE", "GRANT", "INSERT"),
+    *("MERGE", "REMOVE", "REVOKE", "TRUNCATE", "UNDROP", "UPDATE", *_READ_ONLY_VERBS),
+})  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptPolicy:
+    """The installation's restrictions on SQL scripts.
+
+    Attributes:
+        enabled: Scripts may run at all.
+        allowed: Keywords that a statement may start with. Empty allows all.
+        denied: Keyword sequences that no statement may contain, such as `DROP DATABASE`.
+    """
+
+    enabled: bool = False
+    allowed: frozenset[str] = frozenset()
+    denied: tuple[str, ...] = ()
+
+    @classmethod
+    def parse(cls, allowed: str, denied: str, *, enabled: bool) -> Self:
+        """Build a policy from comma-separated lists."""
+        return cls(enabled, frozenset(_parse_list(allowed)), tuple(_parse_list(denied)))
+
+    def violations(self, text: str) -> Iterator[str]:
+        """Yield a message for each policy violation in a well-formed script."""
+        for number, statement in enumerate(split_statements(text), 1):
+            if self.allowed and (not statement.words or statement.words[0] not in self.allowed):
+                yield f"statement {number} begins with none of the words that this installation allows"
+            for pattern in self.denied:
+                if _contains_sequence(statement.words, tuple(pattern.split())):
+                    yield f"statement {number} holds {pattern}, which this installation doesn't allow"
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptStatement:
+    """One statement of a script. Its text may contain secrets and is never displayed.
+
+    Attributes:
+        text: The source text, without the separator.
+        words: Keywords and unquoted identifiers, in uppercase.
+        hash: Hash of the normalized tokens, which is independent of formatting.
+    """
+
+    text: str = field(repr=False)
+    words: tuple[str, ...] = field(repr=False)
+    hash: str
+
+    @property
+    def verb(self) -> str:
+        """The leading keyword if it is safe to display, otherwise STATEMENT."""
+        return self.words[0] if self.words and self.words[0] in _KNOWN_VERBS else "STATEMENT"
+
+    @property
+    def sql(self) -> Sql:
+        """The statement to execute, with its text redacted for display."""
+        return Sql(self.text, self.verb, (self.text,))
+
+
+def split_statements(text: str) -> tuple[ScriptStatement, ...]:
+    """Split a script into its statements.
+
+    Raises:
+        InvalidBody: A statement boundary is ambiguous.
+    """
+    return tuple(_build_statement(text, each) for each in _split_tokens(lexer.tokenize(text)))
+
+
+def script_errors(text: str, *, allow_destructive: bool) -> Iterator[str]:
+    """Yield the script's validation errors. `allow_destructive` permits statements that may destroy data."""
+    try:
+        statements = split_statements(text)
+    except InvalidBody as error:
+        yield str(error)
+        return
+    if len(statements) > MAX_STATEMENTS:
+        yield f"it has {len(statements)} statements, and may have {MAX_STATEMENTS}: make several resources"
+    for number, statement in enumerate(statements, 1):
+        for prefix, reason in _REJECTED_PREFIXES.items():
+            if statement.words[: len(prefix)] == prefix and not _is_block(statement):
+                yield f"statement {number} ({' '.join(prefix)}) is refused: {reason}"
+        if not allow_destructive and (words := _find_destructive_keywords(statement)):
+            yield (
+                f"statement {number} holds {words}, which may lose something: set dangerousAllowDestructive to true "
+                "where that is meant"
+            )
+
+
+def read_only_errors(text: str) -> Iterator[str]:
+    """Yield validation errors unless the SQL is exactly one read-only statement."""
+    try:
+        statements = split_statements(text)
+    except InvalidBody as error:
+        yield str(error)
+        return
+    if len(statements) != 1:
+        yield f"it is one statement, not {len(statements)}"
+    elif not statements[0].words or statements[0].words[0] not in _READ_ONLY_VERBS:
+        yield f"it only reads, so it begins with one of {', '.join(sorted(_READ_ONLY_VERBS))}"
+    elif "->>" in statements[0].text:
+        yield "->> leads to further statements, and it is one"
+
+
+def _parse_list(text: str) -> Iterator[str]:
+    """Split a comma-separated list, converting each item to uppercase with single spaces."""
+    yield from filter(None, (" ".join(each.upper().split()) for each in text.split(",")))
+
+
+def _find_destructive_keywords(statement: ScriptStatement) -> str:
+    if statement.words and statement.words[0] in _PRIVILEGE_VERBS:
+        return ""
+    return next((" ".join(each) for each in _DESTRUCTIVE if _contains_sequence(statement.words, each)), "")
+
+
+def _contains_sequence(words: Sequence[str], sequence: Sequence[str]) -> bool:
+    return any(tuple(words[index : index + len(sequence)]) == tuple(sequence) for index in range(len(words)))
+
+
+def _is_block(statement: ScriptStatement) -> bool:
+    return statement.words[0] == "BEGIN" and statement.words[-1] == "END"
+
+
+def _build_statement(text: str, tokens: Sequence[Token]) -> ScriptStatement:
+    source = re.sub(r"\s+\Z", "", text[tokens[0].start : tokens[-1].end])
+    words = tuple(
+        token.text for before, token in _with_previous(tokens) if token.kind == "word" and before not in (".", ":")
+    )
+    return ScriptStatement(source, words, digest("\0".join(lexer.canonical_tokens(source))))
+
+
+def _with_previous(tokens: Sequence[Token]) -> Iterator[tuple[str, Token]]:
+    """Pair each token with the text of the previous one, which is empty for the first token."""
+    return zip(("", *(each.text for each in tokens)), tokens, strict=False)
+
+
+def _split_tokens(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
+    """Yield the tokens of each statement. A semicolon inside a Snowflake Scripting block does not end it."""
+    current: list[Token] = []
+    block = _BlockTracker()
+    for index, token in enumerate(tokens):
+        following = tokens[index + 1].text if index + 1 < len(tokens) else ""
+        if token.text == ";" and token.kind == "sign" and not block.is_open:
+            if current:
+                yield current
+            current, block = [], _BlockTracker()
+            continue
+        block.feed(current, token, following)
+        current.append(token)
+    if block.is_open:
+        raise InvalidBody("a block of BEGIN or DECLARE has no END")
+    if current:
+        yield current
+
+
+@dataclass(slots=True)
+class _BlockTracker:
+    """Tracks whether the current token is inside a scripting block.
+
+    Attributes:
+        depth: Number of BEGIN and CASE keywords without a matching END.
+        declaring: A DECLARE has not been followed by its BEGIN yet.
+    """
+
+    depth: int = 0
+    declaring: bool = False
+
+    @property
+    def is_open(self) -> bool:
+        return self.declaring or self.depth > 0
+
+    def feed(self, before: Sequence[Token], token: Token, following: str) -> None:
+        """Update the state for `token`, given the statement's earlier tokens and the text of the next one."""
+        if token.kind != "word":
+            return
+        last = before[-1].text if before else ""
+        if token.text == "DECLARE" and (last in _BLOCK_PREDECESSORS or (last == "AS" and not self.is_open)):
+            self.declaring = True
+        elif token.text == "BEGIN" and self._starts_block(before, last, following):
+            self.depth, self.declaring = self.depth + 1, False
+        elif self.depth and token.text == "CASE" and last != "END":
+            self.depth += 1
+        elif self.depth and token.text == "END" and following not in _CONTROL_KEYWORDS:
+            self.depth -= 1
+
+    def _starts_block(self, before: Sequence[Token], last: str, following: str) -> bool:
+        if self.is_open:
+            return last in _BLOCK_PREDECESSORS and following not in _TRANSACTION_MARKERS
+        begins_body = last == "AS" and before[0].text in ("CREATE", "ALTER")
+        return (not before or begins_body) and following not in _TRANSACTION_MARKERS

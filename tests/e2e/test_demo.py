@@ -1,0 +1,20 @@
+"""Runs the steps of the Snowflake demo on the cluster tier."""
+
+import pytest
+
+from freehold_devstack.demo.environment import SnowflakeDemo
+from freehold_devstack.demo.steps import STEPS, Step
+
+
+@pytest.fixture(scope="module")
+def completed_steps() -> list[Step]:
+    """The steps that have succeeded so far."""
+    return []
+
+
+@pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)
+def test_demo_step(demo: SnowflakeDemo, completed_steps: list[Step], step: Step) -> None:
+    if tuple(completed_steps) != STEPS[: STEPS.index(step)]:
+        pytest.skip("an earlier step has failed")
+    demo.run_step(step)
+    completed_steps.append(step)

@@ -1,0 +1,124 @@
+"""Fake SQL client that operates on the catalogs of fake primaries.
+
+It supports only the statements that Freehold sends, and only database, schema and default privileges. Tests against a
+real server verify that PostgreSQL behaves the same way.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from freehold.base.sql import Sql
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.sql import catalog, privileges, statements
+from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
+from tests.harness.fakes.cnpg.api_server import FakeApiServer
+from tests.harness.fakes.cnpg.instance import Database, Instance
+from tests.harness.fakes.cnpg.operator import FakeOperator
+
+_GRANT = re.compile(
+    r"(?:ALTER DEFAULT PRIVILEGES FOR ROLE (\w+) IN SCHEMA (\w+) )?"
+    r"(GRANT|REVOKE) (.+) ON (\w+)(?: (\w+))? (?:TO|FROM) (\w+)(?: CASCADE)?"
+)
+
+
+class FakeSqlClient:
+    """SQL access to the primaries of all clusters. Statements count as `FakeApiServer` writes and are subject to its
+    faults.
+
+    Attributes:
+        errors: SQLSTATE by database name. Every request to these databases fails.
+    """
+
+    def __init__(self, api: FakeApiServer, cnpg: FakeOperator) -> None:
+        self.errors: dict[str, str | None] = {}
+        self._api = api
+        self._cnpg = cnpg
+
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+        instance = self._connect(login, database)
+        roles = instance.roles.items()
+        if query == statements.LOGIN_ROLES_QUERY:
+            return [(name, bool(each.password)) for name, each in roles if each.login or each.password]
+        if query == catalog.OBJECTS_QUERY:
+            databases = instance.databases.items()
+            return [
+                *(
+                    ("DATABASE", name, each.oid, each.owner, each.allow_connections, each.template)
+                    for name, each in databases
+                ),
+                *(("ROLE", name, each.oid, "", each.login, False, each.privileged) for name, each in roles),
+            ]
+        schemas = re.findall(r"\bE'(\w*)'", query.text)
+        assert query == catalog.build_privileges_query(schemas[2:])
+        return [each for each in _privileges(instance.databases[database]) if each[1] in schemas]
+
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
+        instance = self._connect(login, database)
+        self._api.before_request("sql", CNPG_CLUSTERS.plural, database)
+        for each in statements:
+            _execute(instance, instance.databases[database], each.text.replace('"', ""))
+        self._api.writes.append(("sql", database, "; ".join(each.text for each in statements)))
+
+    def _connect(self, login: SuperuserLogin, database: str) -> Instance:
+        service, namespace, *_ = login.host.split(".")
+        cluster = self._api.find(CNPG_CLUSTERS, service.removesuffix("-rw"), namespace)
+        if cluster is None or database in self.errors:
+            raise SqlError(self.errors.get(database))
+        instance = self._cnpg.instance(cluster)
+        if not instance.admits("postgres", login.password):
+            raise SqlError("28P01")
+        if database not in instance.databases:
+            raise SqlError("3D000")
+        if not instance.databases[database].allow_connections:
+            raise SqlError("55000")
+        return instance
+
+
+def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
+    yield "DATABASE", "", database.owner, None, None, False, 1
+    yield "DATABASE", "", database.owner, database.owner, "CONNECT", True, 1
+    yield from (("SCHEMA", each, database.owner, None, None, False, 1) for each in database.schemas)
+    yield from (("EXTENSION", "", "", each, None, False, 1) for each in database.extensions)
+    grants = [each for each in database.grants if each[1] in ("", *database.schemas)]
+    yield from {(scope, schema, creator, None, None, False, 1) for scope, schema, creator, _, _ in grants if creator}
+    yield from ((*each, False, 1) for each in grants)
+
+
+def _execute(instance: Instance, database: Database, statement: str) -> None:
+    match statement.split():
+        case ["DROP", "DATABASE", name, *options]:
+            if instance.databases[name].sessions and "(FORCE)" not in options:
+                raise SqlError("55006")
+            del instance.databases[name]
+        case ["DROP", "ROLE", role]:
+            if instance.dependents(role):
+                raise SqlError("2BP01")
+            if not instance.roles.pop(role, None):
+                raise SqlError("42704")
+        case ["REASSIGN", "OWNED", "BY", role, "TO", new_owner]:
+            for each in instance.databases.values():
+                each.owner = new_owner if each.owner == role else each.owner
+        case ["DROP", "OWNED", "BY", role]:
+            database.grants = {each for each in database.grants if role not in each}
+        case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
+            instance.roles[role].login, instance.roles[role].password = False, None
+        case _ if statement == privileges.TERMINATE_UNAUTHORIZED_SESSIONS.text:
+            database.sessions = set(filter(database.admits, database.sessions))
+        case _ if statement not in (
+            statements.LOCK_ROLES.text,
+            statements.TERMINATE_BLOCKERS.text,
+            statements.TERMINATE_NOLOGIN_SESSIONS.text,
+        ):
+            _grant(database, statement)
+
+
+def _grant(database: Database, statement: str) -> None:
+    parsed = _GRANT.fullmatch(statement)
+    assert parsed, statement
+    creator, schema, verb, privileges, scope, name, role = parsed.groups("")
+    target = (f"FUTURE {scope}", schema, creator) if creator else (scope, name if scope == "SCHEMA" else "", "")
+    grants = {(*target, role.replace("PUBLIC", ""), each) for each in privileges.split(", ")}
+    database.grants = database.grants | grants if verb == "GRANT" else database.grants - grants

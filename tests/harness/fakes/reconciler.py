@@ -1,0 +1,566 @@
+"""In-memory Snowflake account and API server for reconciler tests, with crash injection at any request."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import re
+from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.base.sql import Sql
+from freehold.catalog.registry import RESOURCES
+from freehold.claims.messages import OwnerDetail
+from freehold.claims.model import CLAIM, Account
+from freehold.claims.store import ClaimStore
+from freehold.kube.events import EventRecorder
+from freehold.kube.informer import Reflector
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Depth, Observation, Parameter, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.secrets import CachedSecret, SecretCache
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.connector import Connector, ResyncIntervals, VerifiedLogin
+from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold_controllers.snowflake.managed.external import MAX_TRANSIT_TIME, InFlightStatements
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.memory_kube import MemoryKube, deep_copy
+
+KEY = Key("Warehouse", "n", "x")
+IN_FLIGHT_SECONDS = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
+"""Seconds after which no statement can still be in flight."""
+START_TIME = datetime(2026, 11, 30, 12, tzinfo=UTC)
+SETTINGS = ConnectionSettings("n/default", "O-A", "host", 443, "U", "R", None, Password("Secret n/default", "p"))
+ACCOUNT = Account(key="R.A", name="O.A")
+DEFINITIONS = ResourceType(
+    "apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", namespaced=False
+)
+
+
+class ProcessCrashed(Exception):
+    """Simulates a crash of the controller process."""
+
+
+@dataclass
+class CrashPoint:
+    """Crashes the process at one request.
+
+    Attributes:
+        at: Number of the request, starting at 1. With 0, the process never crashes.
+        done: True to crash after the request is executed, False to crash before.
+        count: Number of requests so far.
+    """
+
+    at: int
+    done: bool
+    count: int = 0
+
+    @property
+    def reached(self) -> bool:
+        return self.count >= self.at
+
+    def before(self) -> None:
+        self.count += 1
+        if self.count == self.at and not self.done:
+            raise ProcessCrashed
+
+    def after(self) -> None:
+        if self.count == self.at and self.done:
+            raise ProcessCrashed
+
+
+class CrashingKube(MemoryKube):
+    """An in-memory API server with status, finalizers, deletion and crash injection.
+
+    Attributes:
+        delay_ticks: Returns the number of event loop iterations by which to delay a request.
+    """
+
+    def __init__(self, crash_point: CrashPoint) -> None:
+        super().__init__()
+        self.crash_point = crash_point
+        self.delay_ticks: Callable[[], int] = lambda: 0
+
+    async def _before_request(self) -> None:
+        for _ in range(self.delay_ticks()):
+            await asyncio.sleep(0)
+        self.crash_point.before()
+
+    async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
+        await self._before_request()
+        return await super().get(path, name, namespace)
+
+    async def create(
+        self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
+    ) -> Object:
+        await self._before_request()
+        created = await super().create(path, body, namespace)
+        self.crash_point.after()
+        return created
+
+    async def replace(self, path: ResourceType, body: Mapping[str, Any], **_: Any) -> Object:
+        await self._before_request()
+        replaced = await super().replace(path, body)
+        self.crash_point.after()
+        return replaced
+
+    async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
+        await self._before_request()
+        await super().delete(path, name, namespace, **preconditions)
+        self.crash_point.after()
+
+    async def apply(
+        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **_: Any
+    ) -> Object:
+        await self._before_request()
+        existing = self._find_unmodified(path, namespace, name, body)
+        stored = self._store(path, {**existing, "status": dict(body["status"])})
+        self.crash_point.after()
+        return stored
+
+    async def patch(
+        self,
+        path: ResourceType,
+        name: str,
+        namespace: str | None,
+        body: Any,
+        *,
+        subresource: str | None = None,
+        **_: Any,
+    ) -> Object:
+        await self._before_request()
+        stored = self._find_unmodified(path, namespace, name, body)
+        if subresource:
+            changed = self._store(path, {**stored, "status": {**stored.get("status", {}), **body["status"]}})
+            self.crash_point.after()
+            return changed
+        metadata = {**stored["metadata"], "finalizers": body["metadata"]["finalizers"]}
+        changed = self._store(path, {**stored, "metadata": metadata})
+        if changed.deleting and not changed.finalizers:
+            self.remove(path, name, namespace or "")
+        self.crash_point.after()
+        return changed
+
+
+class MemorySnowflake(SnowflakeClient):
+    """An account with top-level objects and a PUBLIC schema in each database.
+
+    Attributes:
+        rows: SHOW rows by object name.
+        cached_rows: Contents of the SHOW cache, which may be stale.
+        observations: Number of uncached observations.
+        sent: Verb and result of each executed or rejected statement.
+        texts: Full text of those statements.
+        content: Rows returned as the contents of any object.
+        parameters: Parameters returned for any object.
+        owner: Owner of newly created objects.
+        visibility_checks: Number of checks whether the role can see all objects.
+        before: Called before each statement. It may raise or change the stored rows.
+    """
+
+    def __init__(self, crash_point: CrashPoint) -> None:
+        super().__init__("test")
+        self.crash_point = crash_point
+        self.rows: dict[str, dict[str, object]] = {}
+        self.cached_rows: dict[str, dict[str, object]] = {}
+        self.observations = 0
+        self.sent: list[tuple[str, str]] = []
+        self.texts: list[str] = []
+        self.content: tuple[Row, ...] = ()
+        self.parameters: dict[str, Parameter] = {}
+        self.owner = "R"
+        self.visibility_checks = 0
+        self.before: Callable[[str], None] = lambda _text: None
+        self._now = (START_TIME + timedelta(seconds=number) for number in itertools.count())
+
+    def _record(self, verb: str, text: str, result: str) -> None:
+        self.sent.append((verb, result))
+        self.texts.append(text)
+
+    def add_object(self, name: str, comment: str = "", owner: str = "R", options: str = "") -> None:
+        created_on = next(self._now)
+        self.rows[name] = {
+            "name": name,
+            "created_on": created_on,
+            "owner": owner,
+            "comment": comment,
+            "options": options,
+        }
+        # Columns of SHOW USERS.
+        self.rows[name] |= {"login_name": name.upper(), "has_password": True}
+
+    def reject(self, verb: str, error: SnowflakeError, *, times: int = 1000) -> None:
+        """Reject the next `times` statements that start with `verb`."""
+        remaining = iter([error] * times)
+
+        def before(text: str) -> None:
+            if text.startswith(verb) and (next_error := next(remaining, None)):
+                raise next_error
+
+        self.before = before
+
+    async def execute(
+        self,
+        _settings: ConnectionSettings,
+        statement: Sql,
+        _tag: QueryTag,
+        *,
+        timeout: timedelta | None = None,  # noqa: ARG002  # overridden signature
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
+        precondition()
+        self.crash_point.before()
+        return await self.respond(statement)
+
+    async def respond(self, statement: Sql) -> StatementResult:
+        """Execute a statement after the pre-request crash point has passed."""
+        self.before(statement.text)
+        if statement.text.startswith("SHOW") or "PUBLIC" in statement.text:
+            self._record(statement.text, statement.text, "ok")
+            return StatementResult(self.content, "query")
+        pattern = r'^(\w+(?: OR ALTER)?)(?: (TRANSIENT))? (?:WAREHOUSE|DATABASE|USER) "(\w+)"'
+        verb, options, name = re.findall(pattern, statement.text)[0]
+        comment = re.findall(r"COMMENT = '(\w*)'", statement.text)
+        if verb == "CREATE" and name in self.rows:
+            self._record(verb, statement.text, "002002")
+            raise SnowflakeError("exists", number=2002, sqlstate="42710")
+        if verb != "CREATE" and name not in self.rows:
+            self._record(verb, statement.text, "002003")
+            raise SnowflakeError("doesn't exist or not authorized", number=2003, sqlstate="02000")
+        self._record(verb, statement.text, "ok")
+        if verb == "CREATE":
+            self.add_object(name, comment[0] if comment else "", self.owner, options)
+        elif verb == "DROP":
+            del self.rows[name]
+        elif comment:
+            self.rows[name]["comment"] = comment[0]
+        self.crash_point.after()
+        return StatementResult((), "query")
+
+    async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
+        return (await self.execute(settings, query, tag)).rows
+
+    async def observe(
+        self,
+        _settings: ConnectionSettings,
+        kind: Kind,
+        target: Target,
+        _depth: Depth,
+        _tag: QueryTag,
+        *,
+        details: Collection[str] = (),  # noqa: ARG002  # overridden signature
+        not_before: float | None = None,
+    ) -> Observation | None:
+        self.crash_point.before()
+        if not_before is not None and (row := self.cached_rows.get(target.parts[-1])):
+            return Observation(dict(row), dict(self.parameters), {}, cached=True)
+        self.observations += 1
+        row = self.rows.get(target.parts[-1])
+        return Observation(dict(row), dict(self.parameters), {}, kind.unreadable_reason(row)) if row else None
+
+    async def can_see_all_objects(self, *_: Any) -> bool:
+        self.crash_point.before()
+        self.visibility_checks += 1
+        return True
+
+    async def current_time(self, *_: Any) -> datetime:
+        self.crash_point.before()
+        return next(self._now)
+
+
+class FrozenReflector(Reflector):
+    """An informer cache that is frozen at the time of its creation."""
+
+    def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
+        super().__init__(kube, path)
+        entries = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
+        self._frozen = {(at, name): Object(deep_copy(body)) for at, name, body in entries if body["kind"] == path.kind}
+
+    @property
+    def store(self) -> Mapping[tuple[str, str], Object]:
+        return self._frozen
+
+
+class ListRecorder(EventRecorder):
+    """Records events in a list as (reason, message)."""
+
+    def __init__(self, events: list[tuple[str, str]]) -> None:
+        self._events = events
+
+    def record(self, regarding: Object, type: str, reason: str, note: str, **_: str) -> None:  # noqa: A002, ARG002
+        self._events.append((str(reason), note))
+
+
+class FakeConnector(Connector):
+    """A connector whose ProviderConfig is always verified.
+
+    Attributes:
+        configured_intervals: Resync intervals of the ProviderConfig.
+    """
+
+    def __init__(self, account: Account) -> None:
+        self.configured_intervals = ResyncIntervals()
+        self._account = account
+
+    def intervals(self, *_: str) -> ResyncIntervals:
+        return self.configured_intervals
+
+    async def login(self, *_: Any, **__: Any) -> VerifiedLogin:
+        return VerifiedLogin(SETTINGS, "R", self._account)
+
+
+class FakeSecrets(SecretCache):
+    """Serves Secrets from a mapping.
+
+    Attributes:
+        data: UID and values by Secret name. Tests may change it.
+    """
+
+    def __init__(self, data: Mapping[str, tuple[str, Mapping[str, str]]]) -> None:
+        self.data = data
+
+    async def read(self, _requester: Key, namespace: str, name: str) -> CachedSecret:
+        if name not in self.data:
+            return CachedSecret(None, None)
+        uid, values = self.data[name]
+        head = Object({"metadata": {"namespace": namespace, "name": name, "uid": uid}})
+        return CachedSecret("1", {key: value.encode() for key, value in values.items()}, head)
+
+
+def build_dependencies(
+    kube: MemoryKube,
+    snowflake: SnowflakeClient,
+    monotonic: Callable[[], float],
+    events: list[tuple[str, str]],
+    *,
+    read_only: bool = False,
+    account: Account = ACCOUNT,
+    secrets: Mapping[str, tuple[str, Mapping[str, str]]] | None = None,
+) -> Dependencies:
+    """Return the dependencies of a newly started controller process."""
+    watched = (NAMESPACES, *(each.path for each in RESOURCES))
+    reflectors = {path.kind: Reflector(kube, path) for path in watched}
+    reflectors[PROVIDER_CONFIG.kind] = FrozenReflector(kube, PROVIDER_CONFIG.path)
+    for each in reflectors.values():
+        each.synced.set()
+    return Dependencies(
+        kube=kube,
+        namespace="freehold",
+        manager="freehold-account",
+        store=ClaimStore(kube),
+        snowflake=snowflake,
+        connector=FakeConnector(account),
+        secrets=FakeSecrets(secrets or {}),
+        recorder=ListRecorder(events),
+        tracker=DependencyTracker(),
+        claim_index=ClaimIndex(),
+        reflectors=reflectors,
+        allowed_privileged_roles=frozenset(),
+        conflict_detail=OwnerDetail.NAMESPACE,
+        in_flight=InFlightStatements(STATEMENT_TIMEOUT, monotonic),
+        require_active=lambda: None,
+        read_only=read_only,
+    )
+
+
+@dataclass
+class ReconcilerEnv:
+    """A resource with the API server and Snowflake account, which survive a controller crash."""
+
+    crash_point: CrashPoint
+    kind: str = "Warehouse"
+    spec: Mapping[str, Any] = field(default_factory=dict)
+    kube: CrashingKube = field(init=False)
+    snowflake: MemorySnowflake = field(init=False)
+    monotonic: float = 0.0
+    events: list[tuple[str, str]] = field(default_factory=list)
+    read_only: bool = False
+    account: Account = ACCOUNT
+    secrets: dict[str, tuple[str, dict[str, str]]] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.kube, self.snowflake = CrashingKube(self.crash_point), MemorySnowflake(self.crash_point)
+        account = self.account.model_dump()
+        config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
+        self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": account})
+        self.path = KINDS[self.kind].resource.path
+        self.store_key = (self.path.plural, "n", "x")
+        self.key = Key(self.kind, "n", "x")
+        self.apply_crd()
+        self.apply_resource()
+
+    def apply_crd(self, **metadata: str) -> None:
+        """Apply the CRD of the kind."""
+        self.kube.put(DEFINITIONS, f"{self.path.plural}.snowflake.freehold.dev", metadata=metadata)
+
+    def apply_resource(self) -> None:
+        """Apply the resource."""
+        spec = {"name": "W", "comment": "ours", **self.spec}
+        self.kube.put(self.path, "x", "n", metadata={"generation": 1}, spec=spec)
+
+    def new_reconciler(self) -> ManagedReconciler:
+        dependencies = build_dependencies(
+            self.kube,
+            self.snowflake,
+            lambda: self.monotonic,
+            self.events,
+            read_only=self.read_only,
+            account=self.account,
+            secrets=self.secrets,
+        )
+        self.claim_index, self.reflectors = dependencies.claim_index, dependencies.reflectors
+        return ManagedReconciler(dependencies)
+
+    async def settle(self) -> None:
+        """Reconcile until done, with a new reconciler after each crash."""
+        reconcile = self.new_reconciler()
+        for _ in range(30):
+            try:
+                await reconcile(self.key)
+            except ProcessCrashed:
+                reconcile = self.new_reconciler()
+            except RetryableError:
+                self.monotonic += IN_FLIGHT_SECONDS / 4
+            else:
+                return
+        raise AssertionError("never done")
+
+    def delete(self) -> None:
+        """Delete the resource as `kubectl delete` does."""
+        with suppress(KeyError):
+            stored = self.kube.objects[self.store_key]
+            stored["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
+            if not stored["metadata"].get("finalizers"):
+                self.kube.remove(self.path, "x", "n")
+
+    def annotate(self, **annotations: str) -> None:
+        """Replace the annotations. Names get the freehold.dev/ prefix, and underscores become hyphens."""
+        prefixed = {f"freehold.dev/{name.replace('_', '-')}": value for name, value in annotations.items()}
+        self.kube.objects[self.store_key]["metadata"]["annotations"] = prefixed
+
+    def add_second_resource(self, **spec: Any) -> Key:
+        """Create resource m/y for the same object and return its key."""
+        config = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+        self.kube.put(PROVIDER_CONFIG.path, "default", "m", spec=config["spec"], status=config["status"])
+        merged = {**self.kube.objects[self.store_key]["spec"], **spec}
+        self.kube.put(self.path, "y", "m", metadata={"generation": 1}, spec=merged)
+        return Key(self.kind, "m", "y")
+
+    def edit(self, **spec: Any) -> str:
+        """Update the spec and return the force-new hash for it."""
+        stored = self.kube.objects[self.store_key]
+        stored["metadata"]["generation"] += 1
+        stored["spec"] |= spec
+        kind = KINDS[self.kind]
+        return hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
+
+    def sync_claim_index(self) -> None:
+        """Add all stored claims to the claim index."""
+        for each in self.stored_claims:
+            self.claim_index.on_change(None, each)
+
+    def update_provider(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
+        """Update the ProviderConfig's spec and replace its annotations."""
+        stored = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+        stored["spec"] = {**stored["spec"], **spec}
+        stored["metadata"]["annotations"] = dict(annotations or {})
+
+    @property
+    def recent_drops(self) -> list[str]:
+        """Drop timestamps in the ProviderConfig's status."""
+        stored = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+        return stored["status"].get("recentDrops") or []
+
+    @property
+    def stored_claims(self) -> Iterator[Object]:
+        return (Object(body) for (plural, _, _), body in self.kube.objects.items() if plural == CLAIM.path.plural)
+
+    def reason_of(self, key: Key) -> str:
+        conditions = self.kube.objects[self.path.plural, key.namespace, key.name]["status"]["conditions"]
+        return str(next(each["reason"] for each in conditions if each["type"] == "Ready"))
+
+    @property
+    def reason(self) -> str:
+        return self.reason_of(self.key)
+
+    @property
+    def status(self) -> dict[str, Any]:
+        """The resource's status."""
+        status: dict[str, Any] = self.kube.objects[self.store_key]["status"]
+        return status
+
+    @property
+    def conditions(self) -> dict[str, dict[str, Any]]:
+        """The resource's conditions by type."""
+        return {each["type"]: each for each in self.status["conditions"]}
+
+    @property
+    def message(self) -> str:
+        return str(self.conditions["Ready"]["message"])
+
+    @property
+    def exists(self) -> bool:
+        """True if the resource exists."""
+        return self.store_key in self.kube.objects
+
+    @property
+    def claims(self) -> list[dict[str, Any]]:
+        return [each.raw["spec"] for each in self.stored_claims]
+
+    @property
+    def writes(self) -> list[tuple[str, str]]:
+        """Verb and result of each statement other than SHOW."""
+        return [each for each in self.snowflake.sent if not each[0].startswith("SHOW")]
+
+    def results(self, verb: str) -> list[str]:
+        return [result for sent, result in self.snowflake.sent if sent == verb]
+
+
+async def crash_at_each_request(
+    scenario: Callable[[ReconcilerEnv], Awaitable[None]], *, done: bool, kind: str = "Warehouse"
+) -> int:
+    """Run a scenario once per request, crashing at that request, and return the number of requests."""
+    for at in itertools.count(1):
+        env = ReconcilerEnv(CrashPoint(at, done), kind)
+        await scenario(env)
+        if not env.crash_point.reached:
+            return at - 1
+    raise AssertionError
+
+
+async def deleted_with_lost_response() -> ReconcilerEnv:
+    """Return an environment in which a DROP lost its response and has not taken effect yet."""
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    await env.settle()
+    env.delete()
+
+    def lose_response(text: str) -> None:
+        if text.startswith("DROP"):
+            raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
+
+    env.snowflake.before = lose_response
+    with suppress(RetryableError):
+        await env.new_reconciler()(env.key)
+    env.snowflake.before = lambda _text: None
+    return env
+
+
+def new_env(kind: str = "Database", **spec: Any) -> ReconcilerEnv:
+    return ReconcilerEnv(CrashPoint(0, done=False), kind, spec)

@@ -1,0 +1,145 @@
+"""Runs the reconciler against the emulator's engine in one process, for tests of Snowflake's behavior."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.claims.model import CLAIM
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_devstack.snowflake.engine.engine import Engine
+from freehold_devstack.snowflake.engine.seed import SeedAccount
+from tests.harness.fakes.emulated_account import (
+    OUR_ROLE,
+    READ_VERBS,
+    DirectConnection,
+    InterceptedClient,
+    SqlConnection,
+)
+from tests.harness.fakes.reconciler import (
+    ACCOUNT,
+    DEFINITIONS,
+    CrashingKube,
+    CrashPoint,
+    FrozenReflector,
+    build_dependencies,
+)
+
+
+class ReconcilerRig:
+    """Reconciles the resources of one namespace, whose ProviderConfig uses the role R.
+
+    Attributes:
+        kube: The in-memory API server.
+        role, warehouse: Used by new sessions.
+        before_write: Called with each write statement. It may raise.
+        seconds: The clock that determines when in-flight statements time out.
+        events: Reason and note of each Event so far.
+        cached_kinds: Kinds for which the controller has an informer cache.
+    """
+
+    def __init__(self, statements: Iterable[str], *accounts: SeedAccount) -> None:
+        """Set up the account and the ProviderConfig.
+
+        Args:
+            statements: Run first, as ACCOUNTADMIN. They must create the role.
+            accounts: Initial accounts, of which Freehold uses the first. One empty account by default.
+        """
+        self._engine = Engine(clock=itertools.count(1_800_000_000, 0.001).__next__)
+        self._engine.add_accounts(*(accounts or [SeedAccount()]))
+        for each in statements:
+            self.sql(each)
+        self.kube = CrashingKube(CrashPoint(0, done=False))
+        self.before_write: Callable[[str], None] = lambda _text: None
+        self.role, self.warehouse = OUR_ROLE, ""
+        self._written: list[str] = []
+        self.seconds = 0.0
+        self.events: list[tuple[str, str]] = []
+        self.cached_kinds: tuple[str, ...] = ()
+        self._in_flight = InFlightStatements(STATEMENT_TIMEOUT, lambda: self.seconds)
+        self.apply_provider_config()
+
+    def apply_provider_config(self, **spec: Any) -> None:
+        """Apply the ProviderConfig."""
+        config = {"account": "O-A", "authenticationType": "KeyPair", "role": OUR_ROLE, **spec}
+        self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": ACCOUNT.model_dump()})
+
+    def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
+        """Run a statement outside of Freehold."""
+        return list(self._engine.run_as(statement, role=role).records())
+
+    async def connect(self) -> SqlConnection:
+        connection = DirectConnection(self._engine, self.role)
+        if self.warehouse:
+            await connection.execute(sql.sql("USE WAREHOUSE {name}", name=sql.identifier(self.warehouse)))
+        return connection
+
+    def client(self) -> InterceptedClient:
+        """Return a new Snowflake client, as after a process restart."""
+        return InterceptedClient(self, self._execute, itertools.count(0.0, 0.001).__next__)
+
+    def apply(self, kind: str, name: str, spec: Mapping[str, Any], **metadata: Any) -> Key:
+        path = KINDS[kind].resource.path
+        self.kube.put(DEFINITIONS, f"{path.plural}.{path.group}")
+        self.kube.put(path, name, "n", metadata={"generation": 1, **metadata}, spec=dict(spec))
+        return Key(kind, "n", name)
+
+    def stored(self, key: Key) -> dict[str, Any]:
+        """Return the mutable stored resource, or an empty dictionary if it does not exist."""
+        return self.kube.objects.get((KINDS[key.kind].resource.path.plural, "n", key.name), {})
+
+    def delete(self, key: Key) -> Key:
+        self.stored(key)["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
+        return key
+
+    async def reconcile(self, *keys: Key, read_only: bool = False, concurrently: bool = False) -> list[str]:
+        """Reconcile each resource once, sequentially or concurrently, and return the successful write statements."""
+        self._written = []
+        async with self.client() as client:
+            dependencies = build_dependencies(self.kube, client, lambda: 0.0, self.events, read_only=read_only)
+            caches = {kind: FrozenReflector(self.kube, KINDS[kind].resource.path) for kind in self.cached_kinds}
+            for cache in caches.values():
+                cache.synced.set()
+            for each in self.claims:
+                dependencies.claim_index.on_change(None, each)
+            reconcile = ManagedReconciler(
+                replace(dependencies, in_flight=self._in_flight, reflectors={**dependencies.reflectors, **caches})
+            )
+
+            async def reconcile_once(key: Key) -> None:
+                with suppress(RetryableError):
+                    await reconcile(key)
+
+            for batch in [keys] if concurrently else zip(keys):
+                await asyncio.gather(*map(reconcile_once, batch))
+        return self._written
+
+    def sync_error(self, key: Key) -> str:
+        """Return the reason and message of a resource that is not in sync, or "" if it is."""
+        (synced,) = (each for each in self.stored(key)["status"]["conditions"] if each["type"] == "Synced")
+        return "" if synced["status"] == "True" else f"{synced['reason']}: {synced['message']}"
+
+    @property
+    def claims(self) -> list[Object]:
+        return [Object(body) for body in self.kube.objects.values() if body["kind"] == CLAIM.kind]
+
+    async def _execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
+        if statement.text.startswith((*READ_VERBS, "LIST")):
+            return await connection.execute(statement, query_tag)
+        await asyncio.sleep(0)  # let other reconciles run while a statement is in flight
+        self.before_write(statement.text)
+        result = await connection.execute(statement, query_tag)
+        self._written.append(statement.text)
+        return result

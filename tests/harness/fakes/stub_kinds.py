@@ -1,0 +1,185 @@
+"""Stub kinds that cover every class of identity, independent of the real kinds but declared in the same way."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from types import MappingProxyType
+from typing import Any
+
+from pydantic import Field
+
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import Domain
+from freehold.base import schedules
+from freehold.base.identifiers import InvalidName, split
+from freehold.base.identity import Binding
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.fields import checked, prop, ref
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import BindingsResolver, ResourceRef, Scope, resolve_reference
+from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
+from freehold.snowflake.sql import bindings, datatypes, lexer, privileges
+
+
+class TableSpec(InSchemaSpec):
+    """A table."""
+
+
+class ViewSpec(InSchemaSpec):
+    """A view."""
+
+    statement: str = checked(lexer.check_query, default="SELECT 1")
+
+
+class MaskingPolicySpec(InSchemaSpec):
+    """A masking policy."""
+
+    body: str = checked(
+        partial(lexer.check_expression, clauses=("COMMENT", "EXEMPT_OTHER_POLICIES")), max_length=65_536
+    )
+
+
+class Argument(Model):
+    """An argument of a function."""
+
+    name: str
+    type: str = checked(datatypes.parse)
+
+
+class FunctionSpec(InSchemaSpec):
+    """A function."""
+
+    arguments: list[Argument] = Field(default_factory=list)
+
+
+class TaskSpec(InSchemaSpec):
+    """A task."""
+
+    schedule: str | None = prop("SCHEDULE", check=schedules.parse_schedule)
+    after: list[str] | None = prop("AFTER", check=split)
+    sql_statement: str = checked(lexer.check_statement, default="SELECT 1")
+
+
+class GrantSpec(SnowflakeSpec):
+    """Grants privileges on a schema, or on its tables, to a role."""
+
+    privileges: list[str]
+    schema_name: Name | None = None
+    schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True)
+    table_name: Name | None = None
+    every: str | None = None
+    """`ALL` or `FUTURE`, for tables of the schema."""
+    role_name: Name
+
+
+class RoleAssignmentSpec(SnowflakeSpec):
+    """Grants a role to a user."""
+
+    role_name: Name
+    user_name: Name
+
+
+class OwnershipSpec(SnowflakeSpec):
+    """The owner of a table."""
+
+    table_name: str
+    role_name: Name
+
+
+class PolicyAttachmentSpec(SnowflakeSpec):
+    """The network policy of the account or of a user."""
+
+    policy_name: Name
+    user_name: Name | None = None
+
+
+def _grant_bindings(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    if spec.schema_ref is None:
+        raise InvalidName("a grant is on a schema, or in one")
+    schema = yield from resolve_reference(
+        ResourceRef("Schema", spec.schema_ref.namespace or namespace, spec.schema_ref.name, "schemaRef"), kinds
+    )
+    securable = bindings.object_part("SCHEMA", *schema)
+    if spec.every:
+        securable = (bindings.all_in if spec.every == "ALL" else bindings.future_in)("TABLES", securable)
+    elif spec.table_name:
+        securable = bindings.object_part("TABLE", *schema, spec.table_name)
+    return tuple(
+        bindings.grant(each, securable, bindings.object_part("ROLE", spec.role_name)) for each in spec.privileges
+    )
+
+
+def _securable_type(spec: GrantSpec) -> str:
+    return "TABLE" if spec.every or spec.table_name else "SCHEMA"
+
+
+def _privilege_errors(spec: GrantSpec) -> Iterator[str]:
+    for index, each in enumerate(spec.privileges):
+        try:
+            privileges.check_privilege(each, _securable_type(spec))
+        except privileges.InvalidPrivilege as error:
+            yield f"spec.privileges[{index}]: {error}"
+
+
+def _privilege_warnings(spec: GrantSpec) -> tuple[str, ...]:
+    return tuple(
+        text for each in spec.privileges for text in privileges.privilege_warnings(each, _securable_type(spec))
+    )
+
+
+def _single_binding(binding: Callable[[Any], Binding]) -> Callable[[Any, str, Mapping[str, Kind]], BindingsResolver]:
+    """Wrap a function that computes a single binding from the spec alone."""
+
+    def compute(spec: Any, _namespace: str, _kinds: Mapping[str, Kind]) -> BindingsResolver:
+        yield from ()
+        return (binding(spec),)
+
+    return compute
+
+
+def _schema_kind(spec: type[SnowflakeSpec], object_type: str, **attributes: Any) -> Kind:
+    return Kind(spec, Domain.SCHEMA, object_type, Scope.SCHEMA, holds_data=True, **attributes)
+
+
+def _binding_kind(
+    spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **attributes: Any
+) -> Kind:
+    return Kind(spec, Domain.ACCOUNT, namespace_class, Scope.ACCOUNT, holds_data=False, slots=compute, **attributes)
+
+
+def _attachment_binding(spec: PolicyAttachmentSpec) -> Binding:
+    return bindings.attachment(
+        "NETWORK POLICY", bindings.object_part("USER", spec.user_name) if spec.user_name else bindings.ACCOUNT
+    )
+
+
+TABLE = _schema_kind(TableSpec, "TABLE")
+VIEW = _schema_kind(ViewSpec, "VIEW", namespace_class="TABLE")
+MASKING_POLICY = _schema_kind(MaskingPolicySpec, "MASKING POLICY")
+FUNCTION = _schema_kind(FunctionSpec, "FUNCTION", arguments=lambda spec: [each.type for each in spec.arguments])
+TASK = _schema_kind(TaskSpec, "TASK")
+GRANT = _binding_kind(
+    GrantSpec, "GRANT", _grant_bindings, faults=lambda spec: tuple(_privilege_errors(spec)), advice=_privilege_warnings
+)
+ROLE_ASSIGNMENT = _binding_kind(
+    RoleAssignmentSpec,
+    "ROLE ASSIGNMENT",
+    _single_binding(
+        lambda spec: bindings.assignment(
+            bindings.object_part("ROLE", spec.role_name), bindings.object_part("USER", spec.user_name)
+        )
+    ),
+)
+OWNERSHIP = _binding_kind(
+    OwnershipSpec,
+    "OWNERSHIP",
+    _single_binding(lambda spec: bindings.ownership(bindings.object_part("TABLE", *split(spec.table_name)))),
+    recipients=lambda spec: (spec.role_name,),
+)
+POLICY_ATTACHMENT = _binding_kind(PolicyAttachmentSpec, "POLICY ATTACHMENT", _single_binding(_attachment_binding))
+
+_TEST_KINDS = (TABLE, VIEW, MASKING_POLICY, FUNCTION, TASK, GRANT, ROLE_ASSIGNMENT, OWNERSHIP, POLICY_ATTACHMENT)
+ALL_KINDS: Mapping[str, Kind] = MappingProxyType({**KINDS, **{kind.name: kind for kind in _TEST_KINDS}})
+"""The real kinds and the stub kinds."""

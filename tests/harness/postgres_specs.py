@@ -1,0 +1,59 @@
+"""Base PostgreSQL cluster and class specs that tests can override."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from freehold.postgres.api.cluster import PostgresClusterSpec
+from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
+from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
+
+STORE = {
+    "destinationPath": "s3://backups/orders",
+    "s3Credentials": {"accessKeyId": {"name": "s3", "key": "id"}, "secretAccessKey": {"name": "s3", "key": "key"}},
+}
+
+NIGHTLY = {"enabled": True, "schedule": "0 2 * * *"}
+
+FULL_CLASS: dict[str, Any] = {
+    "instances": 3,
+    "postgresVersion": "17",
+    "connectionPooler": {"enabled": True},
+    "backup": NIGHTLY,
+    "monitoring": {"postgresqlMetrics": {"enabled": True}},
+}
+FULL_CNPG: dict[str, Any] = {
+    "primaryUpdateMethod": "switchover",
+    "storageClass": "fast",
+    "walStorageClass": "faster",
+    "affinity": {"nodeSelector": {"disk": "ssd"}, "tolerations": [{"key": "db", "operator": "Exists"}]},
+    "topologySpreadConstraints": [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}],
+    "backup": {"volumeSnapshot": {"className": "csi", "labels": {"team": "a"}}, "barmanObjectStore": STORE},
+}
+FULL: dict[str, Any] = {
+    "walStorage": "10Gi",
+    "imagePullSecrets": [{"name": "registry"}],
+    "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}, "limits": {"cpu": 2}},
+    "pgHBA": ["hostssl all all 10.0.0.0/8 scram-sha-256"],
+    "postgresqlConfig": {"work_mem": "64MB"},
+    "synchronousReplication": {"number": 1},
+    "monitoring": {"customQueriesConfigMap": [{"name": "queries", "key": "q.yaml"}]},
+    "hibernated": True,
+}
+
+
+def class_spec(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None) -> PostgresClusterClassSpec:
+    """Return a class that configures poolers and both backup methods without enabling them."""
+    cnpg = {"connectionPooler": {}, "backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}, **(cnpg or {})}
+    manifest = {"provisioner": "postgresql.cnpg.io", "config": config or {}, "cnpg": cnpg}
+    return PostgresClusterClassSpec.model_validate(manifest)
+
+
+def cluster_spec(**spec: Any) -> PostgresClusterSpec:
+    """Return a cluster spec of the class `standard`."""
+    return PostgresClusterSpec.model_validate({"class": "standard", **spec})
+
+
+def effective(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None, **spec: Any) -> EffectiveSpec:
+    """Return the effective settings of a cluster merged with its class."""
+    return merge_with_class(class_spec(config, cnpg), cluster_spec(**spec))

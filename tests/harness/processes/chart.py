@@ -1,0 +1,68 @@
+"""Installs the chart without its pods, for tests that run Freehold's processes directly."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Collection
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from freehold.catalog.registry import OPTIONAL_KINDS, RESOURCES
+from freehold_devstack.cluster.controlplane import ControlPlane
+
+CHART = Path(__file__).parents[3] / "charts/freehold"
+NAMESPACE = "freehold"
+REGISTRY = "image.registry=registry.example"
+"""The only chart value without a default."""
+
+
+def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | None = None) -> None:
+    """Install the chart's CRDs, service accounts, roles, policies and flow control as the release `freehold`.
+
+    The certificate mode is selfManaged, so its Secret exists too.
+
+    Args:
+        kinds: Install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.1 CPU seconds.
+    """
+    control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    for each in _render(control_plane, "crds", "rbac", "policies", "flowcontrol", "certificates"):
+        if kinds is None or each["kind"] != "CustomResourceDefinition" or each["spec"]["names"]["kind"] in kinds:
+            control_plane.api.create(each)
+    control_plane.wait_for_crds()
+
+
+def select_kinds(*kinds: str) -> tuple[set[str], str]:
+    """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables the others."""
+    unused = set(OPTIONAL_KINDS) - set(kinds)
+    return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
+
+
+def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
+    """Register a webhook with the chart's admission rules.
+
+    Args:
+        url: Replaces the chart's Service.
+        ca: PEM of the CA that signed the webhook's certificate.
+    """
+    (configuration,) = (
+        each for each in _render(control_plane, "admission") if each["kind"] == "ValidatingWebhookConfiguration"
+    )
+    for each in configuration["webhooks"]:
+        each["clientConfig"] = {"url": url, "caBundle": base64.b64encode(ca).decode()}
+    control_plane.api.apply(configuration)
+
+
+def parse_manifests(text: str) -> list[dict[str, Any]]:
+    """Return the manifests in a YAML stream."""
+    return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
+
+
+def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]]:
+    rendered = control_plane.helm(
+        *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
+        *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
+        *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
+    )
+    return parse_manifests(rendered.stdout)

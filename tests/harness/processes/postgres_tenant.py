@@ -1,0 +1,90 @@
+"""Manages PostgreSQL resources in one namespace of a cluster with real servers."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from dataclasses import dataclass
+from subprocess import CalledProcessError
+from typing import Any
+
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo, PsqlLogin
+
+WRONG_PASSWORD = "password authentication failed"
+
+
+@dataclass(frozen=True)
+class PostgresTenant:
+    """A user of one namespace. Resources are named as in kubectl: postgrescluster/orders."""
+
+    demo: PostgresDemo
+    namespace: str
+
+    def kubectl(self, *arguments: str, manifest: object = None) -> str:
+        return self.demo.cluster.kubectl(f"--namespace={self.namespace}", *arguments, input=json.dumps(manifest)).stdout
+
+    def apply_cluster(self, name: str, **spec: object) -> str:
+        """Apply a PostgresCluster, and return its resource name."""
+        return self._apply("PostgresCluster", name, {"class": "standard", "clusterDeletionPolicy": "Delete", **spec})
+
+    def apply_database(self, name: str, cluster: str, /, **entry: object) -> str:
+        """Apply a PostgresDatabase with one database of the same name, and return its resource name."""
+        spec = {"clusterRef": {"name": cluster}, "databases": [{"name": name, **entry}]}
+        return self._apply("PostgresDatabase", name, spec)
+
+    def login(self, database: str, role: str) -> PsqlLogin:
+        return self.demo.login(self.namespace, f"{database}-{database}", role)
+
+    def superuser(self, cluster: str) -> PsqlLogin:
+        return self.demo.superuser(self.namespace, cluster)
+
+    def query(self, login: PsqlLogin, query: str) -> str:
+        """Return the rows of a query, retrying because a Service's endpoints lag behind its pods."""
+        results: list[str] = []
+
+        def try_query() -> bool:
+            with suppress(CalledProcessError):
+                results.append(self.demo.sql(login, query))
+            return bool(results)
+
+        wait_until(try_query, 120, f"an answer to {query}", lambda: self.demo.sql_error(login, query))
+        return results[0]
+
+    def insert_test_data(self, database: str) -> None:
+        """Create a table with test data as the database's owner."""
+        self.demo.sql(self.login(database, "admin"), "CREATE TABLE items AS SELECT 'teapot' AS name")
+
+    def has_test_data(self, database: str) -> bool:
+        """Return whether an application can read the test data."""
+        return self.query(self.login(database, "rw"), "TABLE items") == "teapot"
+
+    def get(self, resource: str) -> Any:
+        return json.loads(self.kubectl("get", resource, "--output=json"))
+
+    def patch_spec(self, resource: str, **spec: object) -> None:
+        self.kubectl("patch", resource, "--type=merge", f"--patch={json.dumps({'spec': spec})}")
+
+    def delete(self, *resources: str) -> None:
+        self.kubectl("delete", *resources, f"--timeout={TIMEOUT_SECONDS}s")
+
+    def wait_ready(self, *resources: str) -> None:
+        self.demo.wait_ready(self.namespace, *resources)
+
+    def wait_for_field(self, resource: str, path: str, value: str) -> None:
+        """Wait until a field has a value."""
+        self.kubectl("wait", resource, f"--for=jsonpath={{{path}}}={value}", f"--timeout={TIMEOUT_SECONDS}s")
+
+    def wait_for_reason(self, resource: str, reason: str, condition: str = "Ready") -> None:
+        """Wait until a condition has a reason."""
+        self.wait_for_field(resource, f'.status.conditions[?(@.type=="{condition}")].reason', reason)
+
+    def _apply(self, kind: str, name: str, spec: object) -> str:
+        manifest = {
+            "apiVersion": "postgres.freehold.dev/v1alpha1",
+            "kind": kind,
+            "metadata": {"name": name},
+            "spec": spec,
+        }
+        self.kubectl("apply", "-f", "-", manifest=manifest)
+        return f"{kind.lower()}/{name}"

@@ -1,0 +1,160 @@
+"""Specs and statements derived from the documentation's samples, so that tests cover a new kind automatically."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
+from pathlib import Path
+from typing import Any, get_args
+
+import yaml
+
+from freehold.base.identity import Name
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.codecs import Boolean
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Change, SpecField, Target
+from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
+from freehold.snowflake.planner import diff
+from freehold.snowflake.sql.datatypes import signature
+
+SAMPLES = Path(__file__).parents[2] / "docs/samples"
+
+PLATFORM_NAMESPACE = "platform"
+"""Namespace of the ProviderConfigs and of the referenced samples."""
+
+FOREIGN_DATABASE = "OTHERS"
+"""Name of a foreign database and of the schema in it."""
+
+
+@cache
+def load_sample(kind: str) -> Mapping[str, Any]:
+    """Return the sample manifest of a kind."""
+    manifest: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
+    return manifest
+
+
+def crash_tested_kinds() -> tuple[Kind, ...]:
+    """Return the object kinds that the crash test covers.
+
+    These are the most common kinds, plus enough others to cover every trait that affects a reconcile. The remaining
+    kinds use the same code paths.
+    """
+    # An object that only a system role can create is indistinguishable from a foreign one, which uses that role.
+    candidates = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
+    selected = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
+    missing = {trait for kind in candidates for trait in _traits(kind)}.difference(*map(_traits, selected))
+    while missing:
+        best = max(candidates, key=lambda kind: len(missing & _traits(kind)))
+        selected.append(best)
+        missing -= _traits(best)
+    return tuple(sorted(selected, key=lambda kind: kind.name))
+
+
+def referenced_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
+    """Return the kinds that the samples of `kinds` reference directly or indirectly, including parents."""
+    referenced: dict[str, Kind] = {}
+    pending = list(kinds)
+    while pending:
+        kind = pending.pop()
+        for each in find_references(kind.spec.model_validate(load_sample(kind.name)["spec"]), ""):
+            if each.kind not in referenced:
+                referenced[each.kind] = KINDS[each.kind]
+                pending.append(KINDS[each.kind])
+    return tuple(referenced.values())
+
+
+def grant_target(kind: Kind) -> str:
+    """Return the sample's object as written in GRANT, for example `SCHEMA "SALES"."RAW"`."""
+    return f"{kind.object_type} {sample_target(kind, _parts(kind)).name}"
+
+
+def _traits(kind: Kind) -> set[tuple[str, object]]:
+    steps = ("after_create", "around_alter", "around_drop", "content", "details", "outputs", "arguments")
+    flags = ("holds_data", "history", "parameters", "create_or_alter", "restricts", "redefined", "level")
+    return {
+        *((name, getattr(kind, name)) for name in flags),
+        *((name, bool(getattr(kind, name))) for name in steps),
+        *(("secret", each.property.secret) for each in kind.fields),
+    }
+
+
+def sample_spec(kind: Kind, name: str, *, minimal: bool) -> dict[str, Any]:
+    """Return the sample's spec with another name. Its references point at the samples of other kinds.
+
+    Args:
+        name: Name of the object in Snowflake.
+        minimal: Omit optional fields.
+    """
+    fields = {each.name: each for each in kind.fields}
+    selected = {
+        key: {**value, "namespace": PLATFORM_NAMESPACE} if fields[key].property.reference else value
+        for key, value in load_sample(kind.name)["spec"].items()
+        if not minimal or _is_required(kind, fields[key])
+    }
+    return {**selected, "name": name}
+
+
+def _is_required(kind: Kind, field: SpecField) -> bool:
+    # Argument types are part of the name, and the body uses the arguments.
+    in_signature = kind.arguments is not None and field.name == "arguments"
+    return (
+        in_signature
+        or field.property.change is Change.IDENTITY
+        or kind.spec.model_fields[field.attribute].is_required()
+    )
+
+
+def container_parts(kind: Kind) -> tuple[str, ...]:
+    """Return the name parts of the database or schema that contains the sample's object."""
+    return _parts(kind)[:-1]
+
+
+def sample_target(kind: Kind, parts: tuple[str, ...]) -> Target:
+    """Return the target with the given name parts and the sample's argument types."""
+    model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
+    return kind.target_for(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
+
+
+def _parts(kind: Kind) -> tuple[str, ...]:
+    """Return the name parts of the sample's object, outermost first."""
+    return _resolve_parts(kind.resolve_name_parts(kind.spec.model_validate(load_sample(kind.name)["spec"]), "", KINDS))
+
+
+def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
+    """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
+    model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
+    names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
+    return diff.build_create(kind, sample_target(kind, parts), with_resolved_names(model, names)).text
+
+
+def alterable_change(kind: Kind) -> dict[str, Any] | None:
+    """Return a change that ALTER can apply to the sample, or None if the kind has no comment field."""
+    return {"comment": "changed"} if any(each.name == "comment" for each in kind.fields) else None
+
+
+def recreating_change(kind: Kind) -> dict[str, Any] | None:
+    """Return a change that requires recreating a minimal object, or None if the kind has no such field."""
+    return next(({each.name: value} for each in kind.fields for value in _recreating_values(kind, each)), None)
+
+
+def _recreating_values(kind: Kind, field: SpecField) -> Iterator[Any]:
+    """Yield the boolean and enum values that ALTER cannot reach when the field is unset."""
+    prop = field.property
+    if prop.change is Change.RECREATE and isinstance(prop.codec, Boolean):
+        yield True
+    if prop.recreate_when is not None:
+        options = get_args(kind.spec.model_fields[field.attribute].annotation)
+        choices = [word for option in options for word in get_args(option) if isinstance(word, str)]
+        yield from (word for word in choices if prop.recreate_when(prop.reset.value, word))
+
+
+def _resolve_parts(parts: NamePartsResolver) -> tuple[str, ...]:
+    try:
+        reference = next(parts)
+        while True:
+            kind = KINDS[reference.kind]
+            reference = parts.send(kind.spec.model_validate(load_sample(kind.name)["spec"]))
+    except StopIteration as end:
+        resolved: tuple[str, ...] = end.value
+        return resolved

@@ -1,0 +1,81 @@
+from __future__ import annotations
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
+from freehold_devstack.snowflake.auth.issuer import Issuer
+
+PASSWORD = "correct horse battery staple"
+
+WORKLOAD_NAMESPACE = "workloads"
+"""Namespace whose ProviderConfigs may use the controllers' workload identity."""
+FAILOVER_ACCOUNT = "VAULT"
+"""Account whose databases can fail over to the test account."""
+OUTAGE_ACCOUNT = "SILENT"
+"""Account that tests may make unresponsive."""
+TOKEN_ISSUER = Issuer("https://kubernetes.test")
+"""Issuer of the controllers' workload identity tokens."""
+WORKLOAD_IDENTITY = {"issuer": TOKEN_ISSUER.url, "subject": "system:serviceaccount:freehold:freehold-account"}
+
+SEED = {
+    "issuers": {TOKEN_ISSUER.url: TOKEN_ISSUER.keys},
+    "accounts": [
+        {
+            "roles": {role: {"granted_to": ["SYSADMIN"]} for role in ("FREEHOLD", "SHORTSIGHTED")}
+            | {"DATA_STEWARD": {"granted_to": ["FREEHOLD"]}},
+            "users": {
+                name: {"password": PASSWORD, "roles": [role], "default_role": role}
+                for name, role in (("BERT", "SHORTSIGHTED"), ("CARL", "FREEHOLD"), ("PAULA", "FREEHOLD"))
+            }
+            | {"ANNA": {"password": PASSWORD, "roles": ["FREEHOLD", "ACCOUNTADMIN"], "default_role": "FREEHOLD"}}
+            | {"WALTER": {"roles": ["FREEHOLD"], "default_role": "FREEHOLD", "workload_identity": WORKLOAD_IDENTITY}},
+            "statements": [
+                *(
+                    each.statement.text
+                    for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.RESOLVE_ALL)
+                ),
+                "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE SHORTSIGHTED",
+                # Required by the samples.
+                "CREATE WAREHOUSE READING",
+                "GRANT USAGE ON WAREHOUSE READING TO ROLE FREEHOLD",
+                *(f"ALTER USER {user} SET DEFAULT_WAREHOUSE = READING" for user in ("ANNA", "CARL", "PAULA")),
+            ],
+        },
+        {
+            "organization": "ACME",
+            "name": "PARTNER",
+            "locator": "FH00003",
+            "peers": ["FREEHOLD.DEVSTACK"],
+            "statements": [
+                "CREATE DATABASE MARKET",
+                "CREATE SHARE MARKET",
+                "GRANT USAGE ON DATABASE MARKET TO SHARE MARKET",
+                "ALTER SHARE MARKET ADD ACCOUNTS = FREEHOLD.DEVSTACK",
+                "CREATE DATABASE PRICES",
+                "ALTER DATABASE PRICES ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK",
+            ],
+        },
+        {
+            "organization": "ACME",
+            "name": FAILOVER_ACCOUNT,
+            "locator": "FH00004",
+            "edition": "BUSINESS_CRITICAL",
+            "peers": ["FREEHOLD.DEVSTACK"],
+        },
+        {
+            "name": OUTAGE_ACCOUNT,
+            "locator": "FH00002",
+            "users": {
+                name: {"password": PASSWORD, "roles": ["SYSADMIN"], "default_role": "SYSADMIN"}
+                for name in ("SAM", "SUE")
+            },
+        },
+    ],
+}
+"""Emulator seed.
+
+- ANNA's role has the grants of the role script and sees all objects. ANNA also has ACCOUNTADMIN, which some kinds
+  require.
+- BERT's role only sees objects on which it has a privilege.
+- CARL is for lockout tests, PAULA for `freehold plan`, and WALTER is the controllers' workload identity.
+- The ACME accounts provide the sources for the SharedDatabase and SecondaryDatabase samples.
+"""

@@ -1,0 +1,203 @@
+"""A tenant namespace, with helpers to apply resources and wait for their conditions."""
+
+from __future__ import annotations
+
+import base64
+import subprocess
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Any, Self
+
+from freehold.catalog.registry import RESOURCES
+from freehold.kube.transport import build_url
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.api import ApiError
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.emulator import EmulatorProcess
+
+DEADLINE = 30.0
+HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
+"""A rate limit that is too high to delay any test."""
+API = "snowflake.freehold.dev/v1alpha1"
+RBAC = "rbac.authorization.k8s.io"
+
+_TYPES = {
+    key: (api_version, kind)
+    for api_version, kind in (
+        *(("v1", each) for each in ("ConfigMap", "Namespace", "ResourceQuota", "Secret")),
+        (f"{RBAC}/v1", "RoleBinding"),
+        ("events.k8s.io/v1", "Event"),
+        *((each.path.api_version, each.kind) for each in RESOURCES),
+    )
+    for key in (kind, kind.lower())
+}
+"""API version and kind, by kind name or its lowercase form."""
+
+
+@dataclass(frozen=True)
+class Tenant:
+    """A namespace whose resources are reconciled against the emulator."""
+
+    control_plane: ControlPlane
+    emulator: EmulatorProcess
+    namespace: str
+
+    def create_namespace(self) -> Self:
+        """Create the namespace and return the tenant."""
+        self.control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}})
+        return self
+
+    def delete_namespace(self) -> None:
+        """Request deletion of the namespace without waiting."""
+        self.control_plane.api.delete(self.path("Namespace", self.namespace))
+
+    def clear(self) -> None:
+        """Delete all resources and remove their finalizers, so that the controllers stop reconciling them.
+
+        Deleting the namespace takes ten times as long and leaves resources whose deletion is blocked.
+        """
+        api = self.control_plane.api
+        for resource in reversed(RESOURCES):  # ProviderConfigs last
+            path = build_url(resource.path, self.namespace)
+            # resourceVersion 0 is served from the API server's cache.
+            listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
+            for each in listed["items"] if listed else ():
+                try:
+                    api.delete(f"{path}/{each['metadata']['name']}")
+                    api.patch(f"{path}/{each['metadata']['name']}", {"metadata": {"finalizers": None}})
+                except ApiError as error:
+                    if error.status != HTTPStatus.NOT_FOUND:
+                        raise
+
+    def setup_provider(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
+        """Apply a ProviderConfig, its Secret, and the RoleBinding that lets Freehold read the Secret."""
+        self.allow_secret_reads()
+        self.apply_secret(name, password)
+        self.apply_provider(user, name, **spec)
+
+    def allow_secret_reads(self) -> None:
+        self._bind("freehold-secrets", "account", "schema")
+
+    def allow_export_writes(self) -> None:
+        self._bind("freehold-exports", "schema")
+
+    def _bind(self, role: str, *domains: str) -> None:
+        """Bind one of the chart's ClusterRoles to the controllers of `domains`."""
+        subjects = [
+            {"kind": "ServiceAccount", "name": f"freehold-{domain}", "namespace": "freehold"} for domain in domains
+        ]
+        role_ref = {"apiGroup": RBAC, "kind": "ClusterRole", "name": role}
+        self.apply("RoleBinding", role, api=f"{RBAC}/v1", roleRef=role_ref, subjects=subjects)
+
+    def apply_secret(self, name: str, password: str) -> None:
+        self.apply("Secret", name, api="v1", data={"password": base64.b64encode(password.encode()).decode()})
+
+    def apply_provider(self, user: str | None, name: str = "default", **spec: Any) -> None:
+        """Apply a ProviderConfig that uses a password by default. A None value in `spec` removes the field."""
+        defaults = {
+            "account": "FREEHOLD-DEVSTACK",
+            "host": self.emulator.host,
+            "port": self.emulator.port,
+            "caBundle": self.emulator.ca,
+            "user": user,
+            "authenticationType": "UsernamePassword",
+            "credentials": {"secretRef": {"name": name, "key": "password"}},
+            "budget": HIGH_RATE_LIMIT,
+        }
+        merged = {field: value for field, value in {**defaults, **spec}.items() if value is not None}
+        self.apply("ProviderConfig", name, spec=merged)
+
+    def apply(
+        self, kind: str, name: str, *, api: str = API, annotations: Mapping[str, str] | None = None, **parts: Any
+    ) -> None:
+        """Apply a resource like `kubectl apply --server-side --force-conflicts`."""
+        metadata = {"name": name, "namespace": self.namespace, "annotations": dict(annotations or {})}
+        self.control_plane.api.apply({"apiVersion": api, "kind": kind, "metadata": metadata, **parts})
+
+    def patch(self, kind: str, name: str, **changes: Any) -> dict[str, Any]:
+        """Apply a JSON merge patch and return the updated resource."""
+        return self.control_plane.api.patch(self.path(kind, name), changes)
+
+    def annotate(self, kind: str, name: str, **annotations: str) -> None:
+        """Set Freehold annotations; the keyword `force_destroy` sets `freehold.dev/force-destroy`."""
+        prefixed = {f"freehold.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
+        self.patch(kind, name, metadata={"annotations": prefixed})
+
+    def delete(self, kind: str, *names: str) -> None:
+        """Request deletion without waiting."""
+        for name in names:
+            self.control_plane.api.delete(self.path(kind, name))
+
+    def wait_deleted(self, kind: str, *names: str) -> None:
+        """Wait until the resources no longer exist."""
+        for name in names:
+            wait_until(
+                lambda name=name: self.get(kind, name) is None,  # type: ignore[misc]
+                DEADLINE,
+                f"{kind} {name} to be gone",
+                self.describe,
+            )
+
+    def get(self, kind: str, name: str) -> dict[str, Any] | None:
+        return self.control_plane.api.get(self.path(kind, name))
+
+    def items(self, kind: str) -> list[dict[str, Any]]:
+        """Return the resources of a kind: those of the namespace, or all if the kind is cluster-scoped."""
+        return self.control_plane.api.items(self.path(kind))
+
+    def path(self, kind: str, name: str = "") -> str:
+        """Return the URL path of a resource, or of the collection if `name` is empty."""
+        return self.control_plane.api.path(*_TYPES[kind], self.namespace, name)
+
+    def conditions(self, kind: str, name: str) -> dict[str, dict[str, Any]]:
+        """Return the conditions of the current generation by type."""
+        resource = self.get(kind, name) or {}
+        generation = resource.get("metadata", {}).get("generation")
+        conditions = resource.get("status", {}).get("conditions", ())
+        return {each["type"]: each for each in conditions if each["observedGeneration"] == generation}
+
+    def wait_for_reason(
+        self, kind: str, names: str | Iterable[str], reason: str, type_: str = "Ready", *, containing: str = ""
+    ) -> list[str]:
+        """Wait until a condition of each resource has `reason`, and return the messages.
+
+        Args:
+            containing: Required substring of the message. One reason can have several causes in a row.
+        """
+        messages: dict[str, str] = {}
+        for name in [names] if isinstance(names, str) else names:
+
+            def has_reason(name: str = name) -> bool:
+                condition = self.conditions(kind, name).get(type_, {})
+                messages[name] = condition.get("message", "")
+                return condition.get("reason") == reason and containing in messages[name]
+
+            wait_until(
+                has_reason, DEADLINE, f"{kind} {name} to be {type_} {reason} {containing}".rstrip(), self.describe
+            )
+        return list(messages.values())
+
+    def wait_ready(self, kind: str, *names: str) -> None:
+        """Wait until the resources are Ready."""
+        self.wait_for_reason(kind, names, "Available")
+
+    def claims(self, name: str) -> list[dict[str, Any]]:
+        """Return the specs of all claims on objects with this name, regardless of holder."""
+        return [each["spec"] for each in self.items("Claim") if each["spec"]["identity"]["fqn"] == f'"{name}"']
+
+    def events(self, name: str) -> list[tuple[str, str]]:
+        """Return the (reason, note) pairs of a resource's Events."""
+        return [(each["reason"], each["note"]) for each in self.items("Event") if each["regarding"]["name"] == name]
+
+    def describe(self) -> str:
+        """Return all Freehold resources as YAML, for failure messages."""
+        return self.kubectl("get", "freehold", "--output=yaml", "--ignore-not-found", check=False).stdout
+
+    def kubectl(
+        self,
+        *arguments: str,
+        input: str | None = None,  # noqa: A002  # same name as in subprocess
+        check: bool = True,
+    ) -> subprocess.CompletedProcess[str]:
+        return self.control_plane.kubectl("--namespace", self.namespace, *arguments, input=input, check=check)

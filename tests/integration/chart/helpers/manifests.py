@@ -1,0 +1,13 @@
+from __future__ import annotations
+
+from typing import Any
+
+
+def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
+    return [manifest for manifest in manifests if manifest["kind"] == kind]
+
+
+def containers(manifests: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    """Return the containers of all Deployments by name."""
+    templates = (deployment["spec"]["template"]["spec"] for deployment in of_kind(manifests, "Deployment"))
+    return {container["name"]: container for template in templates for container in template["containers"]}

@@ -1,0 +1,210 @@
+"""Tests of blocked deletions and of the ProviderConfig's deletion settings."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+
+from freehold_devstack.base.processes import wait_until
+from tests.harness.tenants.seed import PASSWORD
+from tests.harness.tenants.tenant import DEADLINE, Tenant
+
+SHORT_TIMEOUT_SECONDS = 5.0
+"""Much shorter than a resync interval or the backoff after repeated failures."""
+
+
+def count_drops(tenant: Tenant, name: str) -> int:
+    return len([each for each in tenant.emulator.statements(f'DROP .*"{name}') if each.outcome == "ok"])
+
+
+def create_databases(tenant: Tenant, name: str, count: int) -> list[str]:
+    names = [f"db{number}" for number in range(count)]
+    for each in names:
+        tenant.apply("Database", each, spec={"name": f"{name}{each}"})
+    tenant.wait_ready("database", *names)
+    return names
+
+
+def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: str) -> None:
+    tenant.apply_provider("ANNA", deletion={"maxPerHour": 2})
+    names = create_databases(tenant, name, 4)
+    tenant.apply("Warehouse", "wh", spec={"name": name})
+    tenant.wait_ready("warehouse", "wh")
+    tenant.delete("database", *names)
+    wait_until(lambda: count_drops(tenant, name) == 2, DEADLINE, "two databases to be dropped", tenant.describe)
+
+    def waiting() -> list[str]:
+        return [each for each in names if tenant.get("database", each)]
+
+    wait_until(lambda: len(waiting()) == 2, DEADLINE, "two resources to be gone", tenant.describe)
+    remaining = waiting()
+    for message in tenant.wait_for_reason("database", remaining, "DeleteBlocked", "DeleteBlocked"):
+        assert "lets no more than 2 of the objects that hold data be dropped in an hour" in message
+    # Objects without data do not count toward the limit.
+    tenant.delete("warehouse", "wh")
+    tenant.wait_deleted("warehouse", "wh")
+    tenant.annotate("providerconfig", "default", confirm_deletions_until="soon")
+    for each in remaining:
+        wait_until(
+            lambda each=each: "'soon' now" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
+            SHORT_TIMEOUT_SECONDS,
+            "the mistake to be named",
+            tenant.describe,
+        )
+    later = datetime.now(UTC) + timedelta(minutes=10)
+    tenant.annotate("providerconfig", "default", confirm_deletions_until=later.isoformat(timespec="seconds"))
+    wait_until(
+        lambda: count_drops(tenant, name) == 5, SHORT_TIMEOUT_SECONDS, "the others to be dropped", tenant.describe
+    )
+    tenant.wait_deleted("database", *names)
+
+
+def test_hourly_limit_counts_drops_of_both_controllers(tenant: Tenant, name: str) -> None:
+    tenant.apply_provider("ANNA", deletion={"maxPerHour": 1})
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
+    tenant.wait_ready("schema", "s")
+    tenant.delete("schema", "s")
+    tenant.wait_deleted("schema", "s")
+    tenant.delete("database", "db")
+    tenant.wait_for_reason("database", "db", "DeleteBlocked", "DeleteBlocked")
+    provider_config = tenant.get("providerconfig", "default")
+    assert provider_config is not None
+    assert len(provider_config["status"]["recentDrops"]) == 1
+    assert tenant.emulator.exists("DATABASE", name)
+
+
+def test_provider_default_orphan_policy_keeps_objects(tenant: Tenant, name: str) -> None:
+    tenant.apply_provider("ANNA", deletion={"default": "Orphan"})
+    tenant.apply("Database", "silent", spec={"name": f"{name}1"})
+    tenant.apply("Database", "explicit", spec={"name": f"{name}2", "deletionPolicy": "Delete"})
+    tenant.wait_ready("database", "silent", "explicit")
+    tenant.delete("database", "silent", "explicit")
+    tenant.wait_deleted("database", "silent", "explicit")
+    assert tenant.emulator.exists("DATABASE", f"{name}1")
+    assert not tenant.emulator.exists("DATABASE", f"{name}2")
+
+
+def test_abandon_dependents_releases_all_resources_while_login_fails(tenant: Tenant, name: str) -> None:
+    names = create_databases(tenant, name, 3)
+    before = tenant.emulator.sequence
+    tenant.apply_secret("default", "wrong")
+    tenant.wait_for_reason("providerconfig", "default", "CredentialsError")
+    tenant.delete("database", *names)
+    tenant.wait_for_reason("database", names, "DependencyNotReady", "DeleteBlocked")
+    tenant.annotate("providerconfig", "default", abandon_dependents="true")
+    wait_until(
+        lambda: not any(tenant.get("database", each) for each in names),
+        SHORT_TIMEOUT_SECONDS,
+        "them to be gone",
+        tenant.describe,
+    )
+    assert not tenant.emulator.statements(f'"{name}', since=before)
+    assert all(tenant.emulator.exists("DATABASE", f"{name}{each}") for each in names)
+    tenant.apply_secret("default", PASSWORD)
+    tenant.wait_ready("providerconfig", "default")
+
+
+def test_orphan_and_abandon_skip_provider_restrictions_and_login(tenant: Tenant, name: str) -> None:
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "deletionPolicy": "Orphan"})
+    tenant.wait_ready("schema", "s")
+    tenant.apply_provider("ANNA", allowedNamespaces=["elsewhere"], allowedKinds=["Warehouse"])
+    tenant.apply_secret("default", "wrong")
+    tenant.wait_for_reason("providerconfig", "default", "CredentialsError")
+    tenant.delete("schema", "s")
+    tenant.wait_deleted("schema", "s")
+    tenant.delete("database", "db")
+    tenant.annotate("database", "db", abandon_on_delete="true")
+    tenant.wait_deleted("database", "db")
+    assert tenant.emulator.exists("DATABASE", name)
+    tenant.apply_secret("default", PASSWORD)
+    tenant.wait_ready("providerconfig", "default")
+
+
+def test_external_drop_is_confirmed_from_history(tenant: Tenant, name: str) -> None:
+    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
+    provider = {"providerRef": {"name": "shortsighted"}}
+    tenant.apply("Database", "db", spec={"name": name, **provider})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, **provider})
+    tenant.wait_ready("schema", "s")
+    tenant.emulator.sql(f'DROP DATABASE "{name}"')
+    # BERT's role cannot see all objects, so absence from SHOW is no proof.
+    tenant.wait_for_reason("database", "db", "Vanished")
+    before = tenant.emulator.sequence
+    tenant.delete("database", "db")
+    tenant.delete("schema", "s")
+    tenant.wait_deleted("schema", "s")
+    tenant.wait_deleted("database", "db")
+    assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
+
+
+def test_drop_of_role_with_future_ownership_is_blocked(tenant: Tenant, name: str) -> None:
+    tenant.apply("AccountRole", "role", spec={"name": name})
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.wait_ready("accountrole", "role")
+    tenant.wait_ready("database", "db")
+    future = f'OWNERSHIP ON FUTURE TABLES IN DATABASE "{name}"'
+    tenant.emulator.sql(f'GRANT {future} TO ROLE "{name}"')
+    tenant.delete("accountrole", "role")
+    (message,) = tenant.wait_for_reason("accountrole", "role", "DeleteBlocked", "DeleteBlocked")
+    assert f"future OWNERSHIP of {name}.<TABLE>" in message
+    assert "force-destroy" not in message
+    tenant.emulator.sql(f'REVOKE {future} FROM ROLE "{name}"')
+    tenant.wait_deleted("accountrole", "role")
+
+
+def test_policies_tags_and_database_roles_block_database_drop(tenant: Tenant, name: str) -> None:
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.wait_ready("database", "db")
+    children = {
+        "MASKING POLICY": f'"{name}".PUBLIC.HIDE',
+        "TAG": f'"{name}".PUBLIC.COST',
+        "DATABASE ROLE": f'"{name}".READERS',
+    }
+    tenant.emulator.sql(f"CREATE TAG {children['TAG']}")
+    tenant.emulator.sql(f"CREATE MASKING POLICY {children['MASKING POLICY']} AS (v STRING) RETURNS STRING -> '*'")
+    tenant.emulator.sql(f"CREATE DATABASE ROLE {children['DATABASE ROLE']}")
+    tenant.delete("database", "db")
+    (message,) = tenant.wait_for_reason("database", "db", "DeleteBlocked", "DeleteBlocked")
+    assert '"READERS"' in message
+    for remaining in ('"COST"', '"HIDE"', ""):
+        kind, fqn = children.popitem()
+        tenant.emulator.sql(f"DROP {kind} {fqn}")
+        if remaining:
+            wait_until(
+                lambda remaining=remaining: remaining in blocked_message(tenant),  # type: ignore[misc]
+                DEADLINE,
+                f"{remaining} to be named",
+                tenant.describe,
+            )
+    tenant.wait_deleted("database", "db")
+
+
+def blocked_message(tenant: Tenant) -> str:
+    """Return the database's DeleteBlocked message."""
+    return str(tenant.conditions("database", "db").get("DeleteBlocked", {}).get("message", ""))
+
+
+def test_tag_drop_unsets_only_its_own_masking_policies(tenant: Tenant, name: str) -> None:
+    sql = tenant.emulator.sql
+    sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
+    # A tag's policies are listed by a table function, which needs a warehouse.
+    sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
+    sql("GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE FREEHOLD")
+    for policy, type_ in (("OURS", "VARCHAR"), ("THEIRS", "NUMBER")):
+        sql(f'CREATE MASKING POLICY "{name}".PUBLIC.{policy} AS (v {type_}) RETURNS {type_} -> NULL', role="FREEHOLD")
+    tenant.apply_provider("ANNA", warehouse=name, allowedRoles=["*"])
+    spec = {"databaseName": name, "schemaName": "PUBLIC", "name": "T", "maskingPolicies": [f'"{name}".PUBLIC.OURS']}
+    tenant.apply("Tag", "t", spec=spec)
+    tenant.wait_ready("tag", "t")
+    sql(f'ALTER TAG "{name}".PUBLIC.T SET MASKING POLICY "{name}".PUBLIC.THEIRS')
+    tenant.delete("tag", "t")
+    (message,) = tenant.wait_for_reason("tag", "t", "DeleteBlocked")
+    assert "THEIRS" in message
+    assert "which others have set" in message
+    assert "OURS" not in message
+    assert not tenant.emulator.statements(f'^(DROP TAG|ALTER TAG .*UNSET).*"{name}"')
+    sql(f'ALTER TAG "{name}".PUBLIC.T UNSET MASKING POLICY "{name}".PUBLIC.THEIRS')
+    tenant.wait_deleted("tag", "t")
+    sql(f'DROP MASKING POLICY "{name}".PUBLIC.OURS')
+    sql(f'DROP DATABASE "{name}"')

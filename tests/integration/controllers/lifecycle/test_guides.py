@@ -1,0 +1,87 @@
+"""Tests that run the code blocks of the documentation."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.build import conda
+from tests.harness.doc_examples import DOCS, code_blocks, fenced_blocks
+from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
+from tests.harness.terraform import RESOURCES, run_import
+
+WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
+
+
+def shell(tenant: Tenant, folder: Path, script: str) -> str:
+    """Run a script with kubectl and freehold on PATH and return its output."""
+    environment = tenant.control_plane.process_environment
+    environment["PATH"] += f":{conda.POSTGRESQL.ensure()}/bin"  # provides openssl if the host has none
+    result = subprocess.run(
+        ["/bin/sh", "-ec", script], cwd=folder, env=environment, check=False, capture_output=True, text=True
+    )
+    assert result.returncode == 0, f"{script}\n{result.stdout}\n{result.stderr}\n{tenant.describe()}"
+    return result.stdout
+
+
+def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, name: str, tmp_path: Path) -> None:
+    emulator, since, printed = empty_tenant.emulator, empty_tenant.emulator.sequence, ""
+    local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "budget": HIGH_RATE_LIMIT}
+    substitutions = {
+        "FREEHOLD": name,
+        "kubectl create namespace data": "",
+        "-n data": f"-n {empty_tenant.namespace}",
+        "freehold-system:": "freehold:",
+        "MYORG-MYACCOUNT": "FREEHOLD-DEVSTACK" + "".join(f"\n  {key}: {json.dumps(local[key])}" for key in local),
+    }
+    _images, _chart, *steps = fenced_blocks(DOCS / "install.md")
+    for language, block in (*steps, *fenced_blocks(DOCS / "quickstart.md")):
+        text = re.sub("|".join(substitutions), lambda match: substitutions[match[0]], block)
+        if text.startswith("devstack sql"):  # with a real account, the reader runs this in a worksheet
+            emulator.sql(shlex.split(text)[-1])
+        elif "name: second" in text:  # no webhook runs here; the demo test covers the denial
+            continue
+        elif language == "sh":
+            printed = shell(empty_tenant, tmp_path, text)
+        elif language == "sql":
+            for statement in text.replace("YOUR_KEY", printed).splitlines():
+                emulator.sql(statement.removesuffix(";"))
+    assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
+    wait_until(lambda: "DriftCorrected" in dict(empty_tenant.events("quickstart")), DEADLINE, "the event of the drift")
+    assert not emulator.exists("DATABASE", "QUICKSTART")
+
+
+def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant, tmp_path: Path) -> None:
+    emulator = tenant.emulator
+    for each in RESOURCES.values():
+        emulator.sql(each["sql"], "FREEHOLD")
+    since, result = emulator.sequence, run_import(RESOURCES, "--namespace", tenant.namespace)
+    assert result.exit_code == 0, result.stderr
+    (tmp_path / "imported.yaml").write_text(result.stdout)
+    tenant.wait_ready("providerconfig", "default")
+    plan = f"freehold plan -f imported.yaml --output=json --allowed-hosts={emulator.host}:{emulator.port} || [ $? = 2 ]"
+    assert {each["action"] for each in json.loads(shell(tenant, tmp_path, plan))} == {"adopt"}
+    for command in ("apply", "wait --for=condition=Ready --timeout=2m", "delete --timeout=2m"):
+        shell(tenant, tmp_path, f"kubectl {command} -f imported.yaml")
+    assert not [each.text for each in emulator.statements(f'{WRITES}.*"tf', since=since, outcome="ok")]
+
+
+def test_snowplane_manifest_adopts_its_object(tenant: Tenant, name: str, tmp_path: Path) -> None:
+    tenant.emulator.sql(f"CREATE WAREHOUSE {name} AUTO_SUSPEND = 60", "FREEHOLD")
+    since = tenant.emulator.sequence
+    snowplane_manifest = {
+        "apiVersion": "snowplane.hupe1980.github.io/v1alpha1",
+        "kind": "Warehouse",
+        "metadata": {"name": "moved", "namespace": tenant.namespace},
+        "spec": {"name": name, "autoSuspend": 60, "deletionPolicy": "Delete", "providerRef": {"name": "default"}},
+    }
+    (tmp_path / "snowplane.yaml").write_text(json.dumps(snowplane_manifest))
+    (tmp_path / "kustomization.yaml").write_text(code_blocks(DOCS / "concepts/adoption.md", "yaml")[-1])
+    shell(tenant, tmp_path, code_blocks(DOCS / "migration/snowplane.md", "sh")[0] + "kubectl apply -k .")
+    tenant.wait_ready("warehouse", "moved")
+    shell(tenant, tmp_path, "kubectl delete --timeout=2m -k .")
+    assert not tenant.emulator.statements(f"{WRITES}.*{name}", since=since, outcome="ok")

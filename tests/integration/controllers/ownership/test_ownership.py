@@ -1,0 +1,166 @@
+"""Tests that foreign objects are never modified and that ownership survives failures."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.tenants.seed import PASSWORD
+from tests.harness.tenants.tenant import DEADLINE, Tenant
+
+
+def test_controller_killed_before_recording_ownership_recovers_object(
+    tenant: Tenant, controllers: dict[str, ControllerProcess], name: str
+) -> None:
+    # The CREATE succeeds, its response is lost, and the process is killed while waiting for it.
+    tenant.emulator.fault(f'^CREATE DATABASE "{name}"', "drop-after", times=100)
+    tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
+    created = f'^CREATE DATABASE "{name}"'
+    wait_until(lambda: bool(tenant.emulator.statements(created, outcome="ok")), DEADLINE, "the CREATE to be executed")
+    controllers["account"].kill()
+    tenant.emulator.clear_faults()
+    controllers["account"].start()
+    tenant.wait_ready("database", "db")
+    outcomes = [each.outcome for each in tenant.emulator.statements(created)]
+    assert outcomes[0] == "ok"
+    assert set(outcomes[1:]) <= {"002002"}
+    assert ownership_proof(tenant, name)["how"] == "created"
+
+
+def test_lost_create_response_is_recovered_without_restart(tenant: Tenant, name: str) -> None:
+    tenant.emulator.fault(f'^CREATE WAREHOUSE "{name}"', "drop-after", times=1)
+    tenant.apply("Warehouse", "wh", spec={"name": name})
+    tenant.wait_ready("warehouse", "wh")
+    assert ownership_proof(tenant, name)["how"] == "created"
+
+
+def test_foreign_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
+    tenant.emulator.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
+    before = tenant.emulator.sequence
+    tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
+    tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
+    tenant.apply("Database", "db", spec={"name": name, "comment": "still ours"})
+    tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
+    tenant.delete("database", "db")
+    tenant.wait_deleted("database", "db")
+    sent = [each for each in tenant.emulator.statements(f'"{name}"', since=before) if each.role == "FREEHOLD"]
+    assert {each.text.split()[0] for each in sent} <= {"CREATE", "SHOW"}
+    assert {each.outcome for each in sent if each.text.startswith("CREATE")} == {"002002"}
+    assert tenant.emulator.exists("DATABASE", name)
+
+
+def test_invisible_foreign_object_is_reported_as_existing(tenant: Tenant, name: str) -> None:
+    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
+    tenant.emulator.sql(f'CREATE DATABASE "{name}"', role="ACCOUNTADMIN")
+    tenant.apply("Database", "db", spec={"name": name, "providerRef": {"name": "shortsighted"}})
+    (message,) = tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
+    assert "role SHORTSIGHTED can't see" in message
+
+
+def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> None:
+    tenant.emulator.sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
+    policies = {"adoptionPolicy": "adopt"}
+    tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "ours", "managementPolicies": policies})
+    tenant.wait_ready("warehouse", "wh")
+    assert ownership_proof(tenant, name)["how"] == "adopted"
+    (row,) = [each for each in tenant.emulator.sql("SHOW WAREHOUSES") if each["name"] == name]
+    assert row["comment"] == "ours"
+
+
+def test_replaced_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
+    tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
+    tenant.wait_ready("database", "db")
+    tenant.emulator.sql(f'DROP DATABASE "{name}"')
+    before = tenant.emulator.sequence
+    tenant.emulator.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
+    tenant.wait_for_reason("database", "db", "Replaced")
+    tenant.delete("database", "db")
+    tenant.wait_deleted("database", "db")
+    assert not tenant.emulator.statements(f'(ALTER|DROP) DATABASE "{name}"', since=before)
+    assert tenant.emulator.exists("DATABASE", name)
+
+
+def test_missing_database_is_recreated_only_with_recreate_policy(tenant: Tenant, name: str) -> None:
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.wait_ready("database", "db")
+    tenant.emulator.sql(f'DROP DATABASE "{name}"')
+    (message,) = tenant.wait_for_reason("database", "db", "Vanished")
+    assert "UNDROP" in message
+    tenant.apply("Database", "db", spec={"name": name, "vanishedPolicy": "Recreate"})
+    tenant.wait_ready("database", "db")
+    assert tenant.emulator.exists("DATABASE", name)
+
+
+def test_invisible_object_is_not_treated_as_dropped(tenant: Tenant, name: str) -> None:
+    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
+    tenant.apply("Warehouse", "wh", spec={"name": name, "providerRef": {"name": "shortsighted"}})
+    tenant.wait_ready("warehouse", "wh")
+    tenant.emulator.sql(f'GRANT OWNERSHIP ON WAREHOUSE "{name}" TO ROLE ACCOUNTADMIN REVOKE CURRENT GRANTS')
+    tenant.delete("warehouse", "wh")
+    (message,) = tenant.wait_for_reason("warehouse", "wh", "NotVisible")
+    assert "GRANT RESOLVE ALL ON ACCOUNT TO ROLE" in message
+    assert "freehold.dev/abandon-on-delete" in message
+    assert tenant.emulator.exists("WAREHOUSE", name)
+    tenant.annotate("warehouse", "wh", abandon_on_delete="true")
+    tenant.wait_deleted("warehouse", "wh")
+
+
+def test_one_of_ten_resources_owns_database_without_webhook(tenant: Tenant, name: str) -> None:
+    names = [f"db{number}" for number in range(10)]
+    tenant.wait_ready("providerconfig", "default")
+    with ThreadPoolExecutor(len(names)) as pool:
+        list(pool.map(lambda each: tenant.apply("Database", each, spec={"name": name}), names))
+
+    def reasons() -> dict[str, str]:
+        listed = tenant.items("database")
+        conditions = {each["metadata"]["name"]: each.get("status", {}).get("conditions", ()) for each in listed}
+        return {name: next((c["reason"] for c in conditions[name] if c["type"] == "Ready"), "") for name in names}
+
+    wait_until(lambda: "" not in reasons().values(), DEADLINE, "all to be decided", tenant.describe)
+    winners = [each for each, reason in reasons().items() if reason == "Available"]
+    losers = [each for each, reason in reasons().items() if reason == "ConflictDetected"]
+    assert (len(winners), len(losers)) == (1, 9)
+    assert winners[0] in tenant.conditions("database", losers[0])["Ready"]["message"]
+    before = tenant.emulator.sequence
+    tenant.delete("database", *losers[1:])
+    tenant.wait_deleted("database", *losers[1:])
+    assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
+    # Deleting the owner enqueues the remaining resource, which recreates the object.
+    tenant.delete("database", *winners)
+    tenant.wait_ready("database", losers[0])
+    assert tenant.emulator.exists("DATABASE", name)
+
+
+def test_conflict_across_namespaces_does_not_reveal_owner(tenant: Tenant, other_tenant: Tenant, name: str) -> None:
+    other_tenant.setup_provider("ANNA", PASSWORD)
+    tenant.apply("Warehouse", "secretive", spec={"name": name})
+    tenant.wait_ready("warehouse", "secretive")
+    other_tenant.apply("Warehouse", "wh", spec={"name": name})
+    (message,) = other_tenant.wait_for_reason("warehouse", "wh", "ConflictDetected")
+    assert name in message
+    assert "secretive" not in message
+    assert tenant.namespace not in message.replace(other_tenant.namespace, "")
+
+
+def test_identity_change_stops_reconciliation(tenant: Tenant, name: str) -> None:
+    tenant.apply("Database", "one", spec={"name": name})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
+    tenant.apply("Database", "db", spec={"name": f"{name}_A"})
+    tenant.wait_ready("schema", "s")
+    tenant.annotate("database", "db", abandon_on_delete="true")
+    tenant.delete("database", "db")
+    tenant.wait_deleted("database", "db")
+    before = tenant.emulator.sequence
+    tenant.apply("Database", "db", spec={"name": f"{name}_B"})
+    (message,) = tenant.wait_for_reason("schema", "s", "IdentityChanged")
+    assert f'"{name}_A"."S"' in message
+    assert f'"{name}_B"."S"' in message
+    assert not tenant.emulator.statements(f'SCHEMA "{name}', since=before)
+
+
+def ownership_proof(tenant: Tenant, name: str) -> dict[str, str]:
+    """Return the proof of ownership in an object's claim."""
+    (claim,) = tenant.claims(name)
+    proof: dict[str, str] = claim["evidence"]
+    return proof

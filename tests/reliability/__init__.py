@@ -1,0 +1,1 @@
+"""Crash, model, property and soak tests. See README.md."""

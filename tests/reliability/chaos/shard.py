@@ -1,0 +1,116 @@
+"""Execution of one shard of the scenarios in parallel lanes."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from random import Random
+
+from freehold.api.resource import Domain
+from tests.reliability.chaos.case import CrashCase
+from tests.reliability.chaos.environment import ChaosEnvironment
+from tests.reliability.chaos.lane import Lane
+from tests.reliability.chaos.request_log import CrashPoint
+from tests.reliability.chaos.round import MAX_ROUND_SIZE, Round
+from tests.reliability.chaos.run import CrashRun
+from tests.reliability.chaos.scenario import CrashScenario, Recording, ScenarioVariant
+
+
+@dataclass
+class ScenarioResult:
+    """Results of all runs of one scenario.
+
+    Attributes:
+        crashes: The selected crash points of the baseline run.
+        runs: Number of completed crash runs.
+        missed: Number of runs that never sent the request of their crash point. Reads, for example, are optional.
+        violations: Pairs of crash point and message.
+    """
+
+    scenario: CrashScenario
+    baseline: Recording | None = None
+    crashes: Sequence[CrashPoint] = ()
+    runs: int = 0
+    missed: int = 0
+    violations: list[tuple[CrashPoint | None, str]] = field(default_factory=list)
+
+
+Job = tuple[ScenarioResult, CrashPoint | None]
+
+CrashFilter = Callable[[CrashScenario, CrashPoint], bool]
+"""Selects the crash points to run."""
+
+ProgressCallback = Callable[[ScenarioResult, CrashPoint | None, str | None], None]
+"""Called after each run with the updated result, the crash point and the violation, if any."""
+
+
+class ScenarioRunner:
+    """Runs a list of scenarios.
+
+    Attributes:
+        results: One result per scenario, in order.
+    """
+
+    def __init__(self, selected: Iterable[CrashScenario], is_selected: CrashFilter, report: ProgressCallback) -> None:
+        self.results = [ScenarioResult(scenario) for scenario in selected]
+        self._is_selected = is_selected
+        self._report = report
+        self._numbers = itertools.count()
+
+    async def run(self, lanes: int) -> None:
+        """Run the baselines and then all selected crash points, using the given number of lanes."""
+        kinds = {each.scenario.template.kind.name: each.scenario.template.kind for each in self.results}
+        async with ChaosEnvironment(lanes, tuple(kinds.values())) as env:
+            await self._run_jobs(env, [(result, None) for result in self.results])
+            await self._run_jobs(env, [(result, crash) for result in self.results for crash in result.crashes])
+
+    async def _run_jobs(self, env: ChaosEnvironment, jobs: list[Job]) -> None:
+        # Shuffle so that an interrupted test has sampled every scenario and no round contains only transfers.
+        Random(0).shuffle(jobs)  # noqa: S311  # not for cryptography
+        rounds = _group_into_rounds(jobs)
+
+        async def work(lane: Lane) -> None:
+            for batch in rounds:
+                runs = [self._build_run(env, lane, *job) for job in batch]
+                await Round(env, lane, runs).execute()
+                for (result, _), run in zip(batch, runs, strict=True):
+                    self._record(result, run)
+
+        async with asyncio.TaskGroup() as group:
+            for lane in env.lanes:
+                group.create_task(work(lane))
+
+    def _build_run(
+        self, env: ChaosEnvironment, lane: Lane, result: ScenarioResult, crash: CrashPoint | None
+    ) -> CrashRun:
+        scenario = result.scenario
+        case = CrashCase(
+            env, lane, scenario.template, next(self._numbers), scenario.variant is ScenarioVariant.LIMITED_ROLE
+        )
+        return CrashRun(scenario, case, crash, result.baseline)
+
+    def _record(self, result: ScenarioResult, run: CrashRun) -> None:
+        scenario, crash, violation = result.scenario, run.log.crash, None
+        if crash is not None:
+            result.runs += 1
+            result.missed += not run.log.crashed
+        if run.violations:
+            violation = "\n".join([*run.violations, *run.case.lane.last_lines(run.case.token.lower())])
+            result.violations.append((crash, violation))
+        elif crash is None and run.result:
+            result.baseline = run.result
+            result.crashes = [each for each in scenario.crash_points(run.result) if self._is_selected(scenario, each)]
+        self._report(result, crash, violation)
+
+
+def _group_into_rounds(jobs: Sequence[Job]) -> Iterator[Sequence[Job]]:
+    """Group jobs into rounds, ordered by domain so that a lane rarely switches controllers."""
+    for domain in Domain:
+        of_domain = [job for job in jobs if job[0].scenario.template.kind.domain is domain]
+        yield from ([job] for job in of_domain if job[0].scenario.operation.cold_start)
+        batch = [job for job in of_domain if not job[0].scenario.operation.cold_start]
+        count = math.ceil(len(batch) / MAX_ROUND_SIZE)
+        yield from (batch[index::count] for index in range(count))

@@ -1,0 +1,105 @@
+"""Changes to a running PostgreSQL cluster."""
+
+from __future__ import annotations
+
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS
+from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+
+CLUSTER, CNPG_CLUSTER = "postgrescluster/main", "clusters.postgresql.cnpg.io/main"
+START_TIME_QUERY = "SELECT pg_postmaster_start_time()"
+
+
+def query_primary(team: PostgresTenant, query: str) -> str:
+    """Run a query on the primary, retrying until its Service routes to it."""
+    return team.query(team.superuser("main"), query)
+
+
+def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) -> None:
+    team.demo.checkpoint(team.namespace, "main")
+    team.patch_spec(CLUSTER, instances=2)
+    team.wait_ready(CLUSTER)
+    assert query_primary(team, "SELECT application_name FROM pg_stat_replication") == "main-2"
+    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_RO_ENDPOINT", "main-ro.team.svc.cluster.local")
+    standby = team.demo.login(team.namespace, "shop-shop", "rw", "CLUSTER_RO_ENDPOINT")
+    assert team.query(standby, "SELECT pg_is_in_recovery(), count(*) FROM items") == "t|1"
+
+    team.kubectl("annotate", CLUSTER, "freehold.dev/switchover-to=main-2")
+    team.wait_for_field(CLUSTER, ".status.currentPrimary", "main-2")
+    team.wait_ready(CLUSTER)
+    assert query_primary(team, "SELECT inet_server_addr()") == team.get("pod/main-2")["status"]["podIP"]
+
+    team.patch_spec(CLUSTER, instances=1)
+    team.wait_ready(CLUSTER)
+    assert team.get(CNPG_CLUSTER)["status"]["instanceNames"] == ["main-2"]
+    assert team.has_test_data("shop")
+
+
+def test_parameter_that_needs_restart_is_in_effect_when_ready(team: PostgresTenant) -> None:
+    team.patch_spec(CLUSTER, postgresqlConfig={"max_connections": "123"})
+    team.wait_ready(CLUSTER)
+    assert query_primary(team, "SHOW max_connections") == "123"
+
+
+def test_reloadable_parameter_is_set_and_reset_without_restart(team: PostgresTenant) -> None:
+    started = query_primary(team, START_TIME_QUERY)
+    for declared, expected in (("7MB", "7MB"), (None, "4MB")):
+        team.patch_spec(CLUSTER, postgresqlConfig={"work_mem": declared})
+        team.wait_ready(CLUSTER)
+        assert query_primary(team, "SHOW work_mem") == expected
+    assert query_primary(team, START_TIME_QUERY) == started
+
+
+def test_annotation_triggers_restart(team: PostgresTenant) -> None:
+    started = query_primary(team, START_TIME_QUERY)
+    team.kubectl("annotate", CLUSTER, "freehold.dev/restart=please")
+    team.demo.wait_for(
+        lambda: query_primary(team, START_TIME_QUERY) != started, TIMEOUT_SECONDS, "the server to have restarted"
+    )
+    team.wait_ready(CLUSTER)
+
+
+def test_hibernation_stops_servers_and_keeps_data(team: PostgresTenant) -> None:
+    team.patch_spec(CLUSTER, hibernated=True)
+    team.wait_for_field(CLUSTER, ".status.phase", "Hibernated")
+    assert not team.kubectl("get", "pods", "--selector=cnpg.io/cluster=main", "--output=name")
+    team.patch_spec(CLUSTER, hibernated=False)
+    team.wait_ready(CLUSTER, "postgresdatabase/shop")
+    assert team.has_test_data("shop")
+
+
+def test_rotation_replaces_old_password(team: PostgresTenant) -> None:
+    old = team.login("shop", "rw")
+    team.kubectl("annotate", "postgresdatabase/shop", "freehold.dev/rotate-passwords=please")
+    team.demo.wait_for(
+        lambda: WRONG_PASSWORD in team.demo.sql_error(old), TIMEOUT_SECONDS, "the old password to be refused"
+    )
+    assert team.has_test_data("shop")
+
+
+def test_retained_cluster_and_database_keep_working_and_are_readopted(team: PostgresTenant) -> None:
+    team.patch_spec(CLUSTER, clusterDeletionPolicy="Retain")
+    database = team.apply_database("shop", "main", deletionPolicy="Retain")
+    team.wait_ready(CLUSTER, database)
+    spec, login, started = team.get(CLUSTER)["spec"], team.login("shop", "rw"), query_primary(team, START_TIME_QUERY)
+
+    team.delete(database, CLUSTER)
+    assert "ownerReferences" not in team.get(CNPG_CLUSTER)["metadata"]
+    assert team.has_test_data("shop")
+
+    team.wait_ready(team.apply_cluster("main", **spec), team.apply_database("shop", "main"))
+    assert team.get(CLUSTER)["metadata"]["uid"] in str(team.get(CNPG_CLUSTER)["metadata"]["ownerReferences"])
+    assert (team.login("shop", "rw"), query_primary(team, START_TIME_QUERY)) == (login, started)
+    assert team.has_test_data("shop")
+
+
+def test_blocked_major_upgrade_does_not_block_other_changes(team: PostgresTenant) -> None:
+    cluster = team.apply_cluster("aging")
+    team.wait_ready(cluster)
+    team.patch_spec(cluster, postgresVersion="18", postgresqlConfig={"work_mem": "9MB"})
+    team.wait_for_reason(cluster, "MajorUpgradeConfigRequired")
+    database = team.apply_database("meanwhile", "aging")
+    team.wait_ready(database)
+    login = team.login("meanwhile", "rw")
+    team.demo.wait_for(lambda: team.query(login, "SHOW work_mem") == "9MB", TIMEOUT_SECONDS, "the parameter to be set")
+    assert team.get("clusters.postgresql.cnpg.io/aging")["spec"]["imageName"].endswith(":17")
+    team.delete(database, cluster)

@@ -1,0 +1,157 @@
+"""The model's state that survives a controller restart: API server, account, clock and in-flight statements."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Coroutine
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from typing import Any, TypeVar
+
+from freehold.base import context
+from freehold.base.sql import Sql
+from freehold.claims.acquire import garbage_collect
+from freehold.claims.model import CLAIM
+from freehold.claims.store import ClaimStore
+from freehold.kube.errors import ApiError
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.common.finalizers import FINALIZER
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.emulated_account import InterceptedClient, SqlAccount, SqlConnection
+from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, ProcessCrashed, build_dependencies
+from tests.reliability.model.cluster import FreshCache, NotifyingApi
+from tests.reliability.model.external_changes import apply_external_change
+from tests.reliability.model.faults import FaultInjector
+from tests.reliability.model.objects import ModelObjectName, find_object
+from tests.reliability.model.statements import DelayedStatement, ModelListener, WriteStatement
+from tests.reliability.model.users import SimulatedUsers
+
+T = TypeVar("T")
+
+
+class ModelEnvironment:
+    """Connects a restartable reconciler to the simulated users, the account and the clock.
+
+    Attributes:
+        monotonic: Current time in seconds.
+        delayed: Statements in flight.
+        read_only: Mode of the process after the next restart.
+    """
+
+    def __init__(self, account: SqlAccount, loop: asyncio.AbstractEventLoop) -> None:
+        self.account, self.kube, self.delayed = account, NotifyingApi(), list[DelayedStatement]()
+        self._loop = loop
+        self.users = SimulatedUsers(self.kube, self.wait)
+        self.monotonic = 0.0
+        self.read_only = False
+        self.listener = ModelListener()
+        self._no_faults = FaultInjector()
+        self.kube.on_change = self._on_change
+        self.restart()
+
+    # --- Controller ---
+
+    def restart(self) -> None:
+        """Replace the process with a new one that has no in-memory state."""
+        client = InterceptedClient(self.account, self.execute, self._now)
+        deps = build_dependencies(self.kube, client, self._now, [], read_only=self.read_only)
+        paths = (CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
+        caches = {path.kind: FreshCache(self.kube, path) for path in paths}
+        for cache in caches.values():
+            cache.synced.set()
+        self._deps = replace(deps, reflectors={**deps.reflectors, **caches})
+        for each in self.users.claims:
+            self._deps.claim_index.on_change(None, each)
+        self._reconcile = ManagedReconciler(self._deps)
+
+    def reconcile(self, key: Key, injector: FaultInjector | None = None, *, resync: bool = False) -> None:
+        """Reconcile a resource once.
+
+        Args:
+            injector: Faults to inject.
+            resync: Allow cached reads and observations from other reconciles.
+        """
+        self.kube.crash_point = injector or self._no_faults
+        try:
+            with (
+                suppress(RetryableError, ApiError),
+                context.use_priority(Priority.RESYNC if resync else Priority.CHANGE),
+            ):
+                self.wait(self._reconcile(key, -math.inf if resync else math.inf))
+        except ProcessCrashed:
+            self.restart()
+        finally:
+            self.kube.crash_point = self._no_faults
+
+    async def execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
+        write, injector = WriteStatement.parse(statement.text, query_tag), self.kube.crash_point
+        assert isinstance(injector, FaultInjector)
+        self.listener.on_statement(statement.text)
+        if write is None:
+            injector.before_statement(writes=False)
+            result = await connection.execute(statement, query_tag)
+        else:
+            send = partial(self._send_write, connection, statement, query_tag, write)
+            if injector.before_statement(writes=True):
+                intended = find_object(self.account, write.ref)
+                self.delayed.append(DelayedStatement(write, send, self.monotonic + IN_FLIGHT_SECONDS, intended))
+                injector.lose_response()
+            self.listener.on_write(write)
+            result = await send()
+        injector.after_statement(writes=write is not None)
+        return result
+
+    async def _send_write(
+        self, connection: SqlConnection, statement: Sql, query_tag: str, write: WriteStatement
+    ) -> StatementResult:
+        result = await connection.execute(statement, query_tag)
+        if write.verb == "CREATE":
+            self.listener.on_created(write)
+        return result
+
+    def collect_claims(self) -> None:
+        """Garbage-collect claims that have no holder and record no ownership."""
+        for each in [claim.name for claim in self.users.claims]:
+            self.wait(garbage_collect(ClaimStore(self.kube), each))
+
+    def wait(self, work: Coroutine[Any, Any, T]) -> T:
+        return self._loop.run_until_complete(work)
+
+    def _on_change(self, before: Object | None, after: Object | None) -> None:
+        changed = after or before
+        assert changed is not None
+        if changed.kind == CLAIM.kind:
+            self._deps.claim_index.on_change(before, after)
+            self.listener.on_claim_write(before, after)
+        elif before and after and FINALIZER in set(before.finalizers) - set(after.finalizers):
+            self.listener.on_finalizer_removed(after)
+
+    # --- External changes and time ---
+
+    def external_change(self, change: str, ref: ModelObjectName) -> None:
+        apply_external_change(self.account, change, ref)
+
+    def deliver_delayed(self) -> None:
+        """Execute all in-flight statements."""
+        waiting, self.delayed = self.delayed, []
+        for each in waiting:
+            self.listener.on_late_arrival(each)
+            with suppress(Exception):
+                self.wait(each.deliver())
+
+    def _now(self) -> float:
+        return self.monotonic
+
+    def advance_time(self, seconds: float) -> None:
+        if any(each.deadline < self.monotonic + seconds for each in self.delayed):
+            self.deliver_delayed()
+        self.monotonic += seconds
+        self.kube.advance(timedelta(seconds=seconds))

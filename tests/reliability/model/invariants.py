@@ -1,0 +1,260 @@
+"""Invariants that are checked on every statement, claim write and finalizer removal."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime
+
+from freehold.claims.model import ClaimSpec
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import SnowflakeSpec
+from tests.harness.fakes.emulated_account import OUR_ROLE, READ_VERBS
+from tests.reliability.model.environment import ModelEnvironment
+from tests.reliability.model.objects import ModelObjectName, find_object, list_contents
+from tests.reliability.model.statements import DelayedStatement, ModelListener, WriteStatement
+from tests.reliability.model.users import PREFIX
+
+
+def get_annotation(resource: Object, name: str) -> str | None:
+    return resource.annotations.get(PREFIX + name)
+
+
+def common_spec(resource: Object) -> SnowflakeSpec:
+    """Return the common policy fields of a resource's spec."""
+    return SnowflakeSpec.model_validate({k: v for k, v in resource.spec.items() if k in _COMMON})
+
+
+_COMMON = frozenset(field.alias or name for name, field in SnowflakeSpec.model_fields.items())
+
+
+def holder_of(claim: ClaimSpec) -> Key:
+    return Key(claim.holder.kind, claim.holder.namespace, claim.holder.name)
+
+
+def claimed_object(claim: ClaimSpec) -> ModelObjectName:
+    """Return the name of the claimed object."""
+    return ModelObjectName(claim.holder.kind, claim.identity.identity.parts)
+
+
+def declared_inside(env: ModelEnvironment, ref: ModelObjectName) -> list[str]:
+    """Return the FQNs of objects inside this one that existing resources have claimed."""
+    claims = [ClaimSpec.model_validate(each.spec) for each in env.users.claims]
+    contained = [each for each in claims if ref.contains(claimed_object(each)) and env.users.get(holder_of(each))]
+    return [each.identity.fqn for each in contained]
+
+
+def is_retained(env: ModelEnvironment, resource: Object, claim: ClaimSpec) -> bool:
+    """Return True if the user wants to keep the object when its resource is deleted."""
+    spec, config = common_spec(resource), env.users.config_of(resource.key)
+    orphaned = (config.spec.get("deletion") or {}).get("default") == "Orphan"
+    adopted = claim.evidence is not None and claim.evidence.how == "adopted"
+    return (
+        get_annotation(resource, "abandon-on-delete") == "true"
+        or config.annotations.get(f"{PREFIX}abandon-dependents") == "true"
+        or spec.deletion_policy == "Orphan"
+        or (spec.deletion_policy is None and orphaned)
+        or spec.management_policies.observe_only
+        or (spec.deletion_policy is None and adopted and KINDS[resource.kind].holds_data)
+    )
+
+
+class Invariants(ModelListener):
+    """Asserts the invariants as events occur.
+
+    Attributes:
+        creators: The resource that created each object, by the object's created_on.
+        commented: The resource that last set each object's comment, by the object's created_on.
+    """
+
+    def __init__(self, env: ModelEnvironment) -> None:
+        self._env = env
+        self.creators: dict[datetime, Key] = {}
+        self.commented: dict[datetime, Key] = {}
+        self._retained: set[ModelObjectName] = set()
+        self._current: Object | None = None
+        self._content: frozenset[str] = frozenset()
+        self._absent = False
+        self._pending_at_start: frozenset[str] = frozenset()
+        self._failed_creates: set[str] = set()
+
+    def begin_reconcile(self, key: Key) -> None:
+        """Record the state at the start of a reconcile."""
+        self._current = resource = self._env.users.get(key)
+        ref = self._env.users.managed_object(resource) if resource else None
+        self._content = list_contents(self._env.account, ref) if ref else frozenset()
+        self._absent = False
+        self._pending_at_start = self._pending_creates(key)
+        self._failed_creates.clear()
+
+    def end_reconcile(self, key: Key, *, fault_free: bool) -> None:
+        """Check the invariants at the end of a reconcile.
+
+        Args:
+            fault_free: True if no request of the reconcile had a fault.
+        """
+        new = self._pending_creates(key) - self._pending_at_start
+        assert not (fault_free and new & self._failed_creates), (
+            f"{key} doesn't know what has come of a CREATE that was refused"
+        )
+
+    def _pending_creates(self, key: Key) -> frozenset[str]:
+        """Return the FQNs for which a resource has a create attempt with an unknown outcome."""
+        claims = [ClaimSpec.model_validate(each.spec) for each in self._env.users.claims]
+        pending = [each for each in claims if holder_of(each) == key and each.mark and each.mark.since]
+        return frozenset(each.identity.fqn for each in pending)
+
+    # --- Statements ---
+
+    def on_statement(self, text: str) -> None:
+        resource = self._current
+        assert resource is not None, f"nobody asked for {text}"
+        reads, spec = text.startswith(READ_VERBS), common_spec(resource)
+        if resource.deleting:
+            ref = self._env.users.managed_object(resource)
+            self._absent |= ref is None or find_object(self._env.account, ref) is None
+            assert get_annotation(resource, "abandon-on-delete") != "true", f"abandoned, and yet {text}"
+            assert reads or not self._env.users.is_crd_terminating(resource.kind), f"its kind goes, and yet {text}"
+        else:
+            assert not spec.paused, f"paused, and yet {text}"
+        assert reads or not (spec.paused or spec.management_policies.observe_only), f"only to look, and yet {text}"
+        assert reads or not self._env.read_only, f"in mode ReadOnly {text}"
+
+    def on_write(self, write: WriteStatement) -> None:
+        assert not self._is_in_flight("DROP", write.ref), f"{write} before a lost DROP is over"
+        claim = self._get_claim(write.ref)
+        assert claim is not None, f"no claim for {write}"
+        assert holder_of(claim) == write.sender, f"{write} although {claim.holder} holds the claim"
+        object_ = find_object(self._env.account, write.ref)
+        owned_created_on = claim.evidence.created_on if claim.evidence else None
+        if object_ is not None and "COMMENT =" in write.text:
+            self.commented[object_.created_on] = write.sender
+        if write.verb == "CREATE":
+            others = self._owned(write.sender) - {write.ref}
+            assert not others, f"{write}, and yet its resource owns {others}"
+            altering = write.text.startswith("CREATE OR ALTER")
+            assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
+            assert altering or (claim.mark and claim.mark.since), f"{write} without a mark"
+            if not altering:
+                self._failed_creates.add(claim.identity.fqn)
+                return
+        if object_ is not None:
+            assert object_.created_on == owned_created_on, f"{write} would hit what isn't proved to be ours"
+        if write.verb == "DROP":
+            intended = claim.intent and claim.intent.created_on
+            assert intended == owned_created_on, f"{write} without an intent"
+            self._check_drop(write)
+        for column in re.findall(r'DROP COLUMN "(\w+)"', write.text):
+            assert self._current is not None
+            assert column in self._current.spec.get("droppedColumns", ()), f"{write} was asked for by nobody"
+
+    def _check_drop(self, write: WriteStatement) -> None:
+        """Assert that a DROP removes no declared objects, and no other contents unless it is forced."""
+        declared = declared_inside(self._env, write.ref)
+        assert not declared, f"{write} takes along what others have declared: {declared}"
+        assert self._current is not None
+        forced = get_annotation(self._current, "force-destroy") == "true" and write.ref.kind != "AccountRole"
+        # Objects created during the reconcile race with the DROP, which is unavoidable.
+        lost = () if forced else self._content & list_contents(self._env.account, write.ref)
+        assert not lost, f"{write} takes along {lost}"
+
+    def on_created(self, write: WriteStatement) -> None:
+        object_ = find_object(self._env.account, write.ref)
+        assert object_ is not None
+        self._failed_creates.discard(write.ref.identity.fqn)
+        self.creators.setdefault(object_.created_on, write.sender)
+        if "COMMENT =" in write.text:
+            self.commented[object_.created_on] = write.sender
+
+    def on_late_arrival(self, delayed: DelayedStatement) -> None:
+        write, account = delayed.write, self._env.account
+        current = find_object(account, write.ref)
+        if write.verb == "DROP" and current and current != delayed.intended:
+            assert current.created_on not in self.creators or (
+                delayed.intended and current.created_on == delayed.intended.created_on
+            ), f"late {write}: {current}"
+        creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
+        if write.verb == "CREATE" and creates_object and write.ref not in self._retained:
+            claim = self._get_claim(write.ref)
+            assert claim is not None, f"nobody would know of what a late {write} makes"
+            assert claim.mark, f"nobody would take what a late {write} makes for ours"
+            assert claim.mark.since or claim.evidence, f"nobody would take what a late {write} makes for ours"
+
+    # --- Claims ---
+
+    def on_claim_write(self, before: Object | None, after: Object | None) -> None:
+        old = ClaimSpec.model_validate(before.spec) if before else None
+        new = ClaimSpec.model_validate(after.spec) if after else None
+        if old and new and old.holder.key != new.holder.key:
+            self._check_holder_change(old, new)
+        elif new and new.evidence and (old is None or old.evidence != new.evidence):
+            self._check_ownership_proof(old, new)
+        elif old and new is None:
+            self._check_release(old)
+
+    def _check_holder_change(self, old: ClaimSpec, new: ClaimSpec) -> None:
+        holder = self._env.users.get(holder_of(old))
+        if holder is None or not old.may_own_object:
+            assert not new.may_own_object, f"{new.holder} has taken what is known of {old.holder}'s object"
+            return
+        assert get_annotation(holder, "hand-over-to") == new.holder.namespaced_name, (
+            f"{old.holder} has lost its claim to {new.holder}"
+        )
+        assert new.evidence == old.evidence, f"{new.holder} isn't told how its object came to be ours"
+
+    def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
+        ownership, key = new.evidence, holder_of(new)
+        assert ownership is not None
+        object_ = find_object(self._env.account, claimed_object(new))
+        resource = self._env.users.get(key)
+        if ownership.how == "adopted":
+            assert resource is not None
+            may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
+            assert may_adopt, f"{key} has adopted what it was told to leave alone"
+            return
+        pending_since = old is not None and old.mark is not None and old.mark.since
+        owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
+        by_attempt = bool(pending_since and ownership.created_on >= pending_since and owned)
+        assert self.creators.get(ownership.created_on) == key or by_attempt, f"{key} says that it made what it didn't"
+
+    def _check_release(self, old: ClaimSpec) -> None:
+        key, ref = holder_of(old), claimed_object(old)
+        resource = self._env.users.get(key)
+        retained = resource is not None and is_retained(self._env, resource, old)
+        if retained:
+            self._retained.add(ref)
+            return
+        self._retained.discard(ref)
+        if old.mark and old.mark.since:
+            assert not self._is_in_flight("CREATE", ref), f"{key} has let go of what is about to be its own"
+        object_ = find_object(self._env.account, ref)
+        # An external UNDROP after our observation is also an unavoidable race.
+        if object_ and old.evidence and not self._absent:
+            assert object_.created_on != old.evidence.created_on, f"{key} has let go of what is its own"
+        if object_ and old.mark and old.mark.since and self.creators.get(object_.created_on) == key:
+            assert object_.owner != OUR_ROLE, f"{key} has let go of what its lost CREATE has made"
+
+    # --- Resources ---
+
+    def on_finalizer_removed(self, resource: Object) -> None:
+        # A new resource with the same name has not set any comment yet.
+        self.commented = {created_on: key for created_on, key in self.commented.items() if key != resource.key}
+        if self._env.users.is_crd_terminating(resource.kind):
+            return
+        for each in self._env.users.claims:
+            claim = ClaimSpec.model_validate(each.spec)
+            assert holder_of(claim) != resource.key or not claim.may_own_object, (
+                f"{resource.key} went before {each.spec}"
+            )
+
+    def _is_in_flight(self, verb: str, ref: ModelObjectName) -> bool:
+        return any((each.write.verb, each.write.ref) == (verb, ref) for each in self._env.delayed)
+
+    def _owned(self, key: Key) -> set[ModelObjectName]:
+        """Return the objects that a resource may own according to its claims."""
+        claims = [ClaimSpec.model_validate(each.spec) for each in self._env.users.claims]
+        return {claimed_object(each) for each in claims if holder_of(each) == key and each.may_own_object}
+
+    def _get_claim(self, ref: ModelObjectName) -> ClaimSpec | None:
+        obj = self._env.users.claim_of(ref)
+        return ClaimSpec.model_validate(obj.spec) if obj else None

@@ -1,0 +1,289 @@
+"""The Hypothesis state machine of the model test. A failing run is printed as a sequence of calls."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from collections.abc import Callable, Collection
+from functools import partial
+from typing import Any
+
+import hypothesis
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+
+from freehold.kube.objects import Key
+from tests.harness.fakes.emulated_account import InProcessAccount, SqlAccount
+from tests.reliability.model.convergence import assert_converges
+from tests.reliability.model.environment import ModelEnvironment
+from tests.reliability.model.faults import FaultInjector, FaultType, RequestFault
+from tests.reliability.model.invariants import Invariants
+from tests.reliability.model.objects import FAMILIES, ModelObjectName
+from tests.reliability.model.strategies import (
+    COLUMNS,
+    CURRENT_SPEC_HASH,
+    EVENTS,
+    FOREIGN_CREATES,
+    ID,
+    KINDS_BY_FIELD,
+    POLICIES,
+    RESOURCE_NAMES,
+    FollowUp,
+    annotation_changes,
+    deletions,
+    external_changes,
+    fault_lists,
+    fields,
+    first_follow_ups,
+    follow_ups,
+    levels_up,
+    names,
+    race_windows,
+    rarely,
+    replacements,
+    resource_ids,
+    specs,
+)
+
+
+class ReconcilerMachine(RuleBasedStateMachine):
+    """Random user actions, external changes, faults and restarts.
+
+    Most rules take the controller's follow-up activity as `then`, so that later steps see the results of earlier ones.
+    """
+
+    account: Callable[[], SqlAccount] = InProcessAccount
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._loop = asyncio.new_event_loop()
+        self.env = ModelEnvironment(self.account(), self._loop)
+        self.checks = Invariants(self.env)
+        self.env.listener = self.checks
+        self.family: tuple[str, ...] = ()
+
+    def teardown(self) -> None:
+        try:
+            if self.family:
+                assert_converges(self.env, self.checks)
+        finally:
+            self._loop.close()
+
+    @initialize(
+        family=st.sampled_from(FAMILIES),
+        taken=st.sampled_from((None, None, *FOREIGN_CREATES)),
+        spec=specs,
+        then=first_follow_ups,
+    )
+    def begin(self, family: tuple[str, ...], taken: str | None, spec: dict[str, Any], then: FollowUp) -> None:
+        self.family = family
+        for up in range(len(family) - 1, 0, -1):
+            self.apply(up, "a", "W", {}, by_name=False, webhook=True, then=True)
+        if taken:
+            self.env.external_change(taken, self._object_name(0, "W"))
+        self.apply(0, "a", "W", spec, by_name=False, webhook=True, then=then)
+
+    # --- User actions ---
+
+    @rule(
+        up=levels_up,
+        place=resource_ids,
+        name=names,
+        spec=specs,
+        by_name=st.booleans(),
+        webhook=st.booleans(),
+        then=follow_ups,
+    )
+    def apply(
+        self, up: int, place: str, name: str, spec: dict[str, Any], *, by_name: bool, webhook: bool, then: FollowUp
+    ) -> None:
+        """Apply a whole manifest that identifies its parents by name or by reference."""
+        key = self._key(up, place)
+        parents = self._parents(key.kind, by_name=by_name)
+        self.env.users.apply(key, self._manifest(key.kind, {**spec, **parents, "name": name}), webhook=webhook)
+        self._follow_up(key, then)
+
+    @rule(up=levels_up, place=resource_ids, field=fields, webhook=st.booleans(), then=follow_ups)
+    def edit(self, up: int, place: str, field: tuple[str, Any], webhook: bool, then: FollowUp) -> None:
+        """Edit one field."""
+        key = self._key(up, place)
+        if resource := self.env.users.get(key):
+            spec = {**resource.spec, **resource.spec.get("managementPolicies", {}), field[0]: field[1]}
+            self.env.users.apply(key, self._manifest(key.kind, spec), webhook=webhook)
+        self._follow_up(key, then)
+
+    @rule(up=levels_up, place=resource_ids, annotation=annotation_changes, then=follow_ups)
+    def annotate(self, up: int, place: str, annotation: tuple[str, str | None], then: FollowUp) -> None:
+        key, (name, value) = self._key(up, place), annotation
+        if value == CURRENT_SPEC_HASH:
+            self.env.users.confirm_force_new(key)
+        else:
+            self.env.users.annotate(key, name, value)
+        self._follow_up(key, then)
+
+    @rule(up=levels_up, place=resource_ids, forced=st.booleans(), then=follow_ups)
+    def delete(self, up: int, place: str, forced: bool, then: FollowUp) -> None:
+        key = self._key(up, place)
+        if forced:
+            self.env.users.annotate(key, "force-destroy", "true")
+        self.env.users.delete(key)
+        self._follow_up(key, then)
+
+    @rule(
+        up=levels_up, at=race_windows, deed=replacements, going=st.booleans(), comment=st.sampled_from(("a", "b", "c"))
+    )
+    def interrupt(self, up: int, at: int, deed: str, going: bool, comment: str) -> None:
+        """Make an external change while the controller drops or alters the object."""
+        then = ((at, FaultType.EXTERNAL_CHANGE.value, deed),)
+        if going:
+            self.delete(up, "a", forced=True, then=then)
+        else:
+            self.edit(up, "a", ("comment", comment), webhook=False, then=then)
+
+    @rule(up=st.sampled_from((1, 1, 2)), then=follow_ups)
+    def move(self, up: int, then: FollowUp) -> None:
+        """Abandon a parent and declare a different one under the same resource name, which redirects references to it."""
+        key = self._key(up, "a")
+        self.env.users.annotate(key, "abandon-on-delete", "true")
+        self.env.users.delete(key)
+        self._reconcile(key)
+        self.apply(up, "a", "V", {}, by_name=False, webhook=False, then=True)
+        self._follow_up(self._key(0, "a"), then)
+
+    @rule(up=levels_up, at=race_windows, comment=st.sampled_from(("a", "b")))
+    def forget(self, up: int, at: int, comment: str) -> None:
+        """Crash after setting a field, and remove the field from the spec before the next reconcile."""
+        self.edit(up, "a", ("comment", comment), webhook=False, then=((at, FaultType.CRASH_AFTER.value, "alters"),))
+        self.edit(up, "a", ("comment", None), webhook=False, then=True)
+
+    @precondition(lambda self: "Table" in self.family)
+    @rule(first=st.sampled_from(COLUMNS[1:]), second=st.sampled_from(COLUMNS), then=follow_ups)
+    def evolve(self, first: list[dict[str, str]], second: list[dict[str, str]], then: FollowUp) -> None:
+        """Add a column to the table, then widen it, rename it or omit it from the manifest."""
+        self.edit(0, "a", ("columns", first), webhook=False, then=True)
+        self.edit(0, "a", ("columns", second), webhook=False, then=then)
+
+    @rule(
+        up=levels_up,
+        namespace=st.sampled_from(("n", "m")),
+        deletion=deletions,
+        abandon=rarely,
+        kind_goes=rarely,
+    )
+    def configure(self, up: int, namespace: str, deletion: dict[str, Any], abandon: bool, kind_goes: bool) -> None:
+        """Change a ProviderConfig's deletion settings, and delete or apply a CustomResourceDefinition."""
+        self.env.users.configure_provider(namespace, deletion, abandon=abandon)
+        self.env.users.apply_crd(self._kind(up), deleting=kind_goes)
+
+    # --- External changes ---
+
+    @rule(up=levels_up, place=resource_ids, name=names, deed=external_changes, then=follow_ups)
+    def stranger(self, up: int, place: str, name: str, deed: str, then: FollowUp) -> None:
+        self.env.external_change(deed, self._object_name(up, name))
+        self._follow_up(self._key(up, place), then)
+
+    # --- Controller activity ---
+
+    @rule(up=levels_up, place=resource_ids, then=fault_lists)
+    def reconcile(self, up: int, place: str, then: FollowUp) -> None:
+        self._follow_up(self._key(up, place), then)
+
+    @rule()
+    def reconcile_all(self) -> None:
+        self._follow_up(self._key(0, "a"), then=True)
+
+    @rule(event=st.sampled_from(EVENTS), read_only=rarely)
+    def background_event(self, event: str | int, read_only: bool) -> None:
+        if isinstance(event, int):
+            self.env.advance_time(event)
+        elif event == "arrive":
+            self.env.deliver_delayed()
+        elif event == "sweep":
+            self.env.collect_claims()
+        else:
+            self.env.read_only = read_only
+            self.env.restart()
+
+    # --- Names and manifests ---
+
+    def _kind(self, up: int) -> str:
+        return self.family[max(len(self.family) - 1 - up, 0)]
+
+    def _key(self, up: int, place: str) -> Key:
+        return Key(self._kind(up), *RESOURCE_NAMES[place])
+
+    def _object_name(self, up: int, name: str) -> ModelObjectName:
+        kind = self._kind(up)
+        return ModelObjectName(kind, (*("W",) * self.family.index(kind), name))
+
+    def _parents(self, kind: str, *, by_name: bool) -> dict[str, Any]:
+        """Return the spec fields that identify the object's parents."""
+        namespace, name = RESOURCE_NAMES["a"]
+        outer = [each.lower() for each in self.family[: self.family.index(kind)]]
+        if by_name:
+            return {f"{each}Name": "W" for each in outer}
+        return {f"{each}Ref": {"namespace": namespace, "name": name} for each in outer}
+
+    def _manifest(self, kind: str, desired: dict[str, Any]) -> dict[str, Any]:
+        desired = {"columns": [ID], **desired}
+        supported = {name: value for name, value in desired.items() if kind in KINDS_BY_FIELD.get(name, self.family)}
+        supported = {
+            name: value for name, value in supported.items() if value is not None and name != "managementPolicies"
+        }
+        policies = {name: supported.pop(name) for name in POLICIES & supported.keys()}
+        return {**supported, **({"managementPolicies": policies} if policies else {})}
+
+    # --- Reconciling ---
+
+    def _follow_up(self, key: Key, then: FollowUp) -> None:
+        if isinstance(then, tuple):
+            interfere = partial(self._interfere, self._managed_name(key))
+            self._reconcile(
+                key,
+                FaultInjector(
+                    *(
+                        RequestFault(at, FaultType(fault_type), partial(interfere, change))
+                        for at, fault_type, change in then
+                    )
+                ),
+            )
+        elif then:
+            for each in self.env.users.resources:
+                self._reconcile(each.key, resync=True)
+
+    def _managed_name(self, key: Key) -> ModelObjectName:
+        resource = self.env.users.get(key)
+        ref = self.env.users.managed_object(resource) if resource else None
+        return ref or self._object_name(len(self.family) - 1 - self.family.index(key.kind), "W")
+
+    def _interfere(self, ref: ModelObjectName, change: str) -> None:
+        self.env.external_change(change, ref)
+
+    def _reconcile(self, key: Key, injector: FaultInjector | None = None, *, resync: bool = False) -> None:
+        self.checks.begin_reconcile(key)
+        self.env.reconcile(key, injector, resync=resync)
+        self.checks.end_reconcile(key, fault_free=injector is None or not injector.triggered)
+
+
+STEPS_PER_RUN = 25
+MODEL_SEED = os.environ.get("MODEL_SEED")
+
+
+def run_machine(
+    machine: type[RuleBasedStateMachine], runs: int, phases: Collection[hypothesis.Phase] = tuple(hypothesis.Phase)
+) -> None:
+    """Run a state machine `runs` times. The default phases include shrinking a failing run."""
+    settings = hypothesis.settings(
+        max_examples=runs,
+        stateful_step_count=STEPS_PER_RUN,
+        derandomize=MODEL_SEED is None,
+        # Failing examples become regression tests, so no example database is needed.
+        database=None,
+        phases=phases,
+        deadline=None,
+        print_blob=False,
+        report_multiple_bugs=False,
+        suppress_health_check=list(hypothesis.HealthCheck),
+    )
+    seeded = machine if MODEL_SEED is None else hypothesis.seed(int(MODEL_SEED))(machine)
+    run_state_machine_as_test(seeded, settings=settings)

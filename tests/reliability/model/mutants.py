@@ -1,0 +1,115 @@
+"""Bugs injected into the reconciler, all of which the model test must detect.
+
+Usage: `python -m tests.reliability.model.mutants [NAME ...]`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from typing import Annotated, Any
+from unittest.mock import patch
+
+import hypothesis
+import typer
+
+from freehold.base.identity import Identity
+from freehold.claims.model import Claim, CreateAttempt
+from freehold.claims.rules import StaleClaims, find_stale_claims
+from freehold.snowflake.kinds.tables import _column_diff
+from freehold.snowflake.observer import preflight
+from freehold.snowflake.planner import decide
+from freehold.snowflake.planner.decide_deletion import decide_deletion
+from freehold.snowflake.planner.state import Absence, ObservedState, ReconcileInput, has_pending_create
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed import claims, delete
+from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements
+from freehold_controllers.snowflake.managed.status import StatusWriter
+from tests.reliability.model.machine import ReconcilerMachine, run_machine
+
+_MAX_RUNS = 5000
+"""Runs after which a mutant counts as surviving. `make model` uses the same number."""
+
+
+async def _skip_step(*_: object, **__: object) -> None:
+    """Replace an asynchronous step with a no-op."""
+
+
+def _no_blocker(*_: object, **__: object) -> None:
+    """Replace a check for blockers with one that finds none."""
+
+
+async def _skip_pending_attempt(self: ClaimHandle, *_: object) -> None:
+    """Record a create attempt as failed instead of pending."""
+    await self._write(mark=CreateAttempt(attempt=1, outcome="refused"))
+
+
+def _ignore_creation_time(subject: ReconcileInput, _view: ObservedState) -> bool:
+    """Attribute an object to a pending create attempt regardless of its creation time."""
+    return subject.claim is not None and has_pending_create(subject.claim)
+
+
+def _assume_absent(subject: ReconcileInput, view: ObservedState | None) -> object:
+    """Decide on deletion as if an invisible object were proved absent."""
+    return decide_deletion(subject, Absence.PROVED if view is Absence.UNPROVED else view)
+
+
+def _ignore_pinned_claims(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
+    """Return the stale claims without any that block an identity change."""
+    return replace(find_stale_claims(held, identities), pinned=())
+
+
+def _drop_undeclared_columns(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
+    """Drop undeclared columns as if they were listed in droppedColumns."""
+    others = [name for name in live if name not in (spec.dropped_columns or ())]
+    return _column_diff.diff_dropped_columns(
+        spec.model_copy(update={"dropped_columns": others}), list(live.values()), tracked
+    )
+
+
+MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
+    "a refused CREATE stays unknown": lambda: patch.object(ClaimHandle, "record_failed_attempt", _skip_step),
+    "no look right before an ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _skip_step),
+    "no look right before a DROP": lambda: patch.object(ExternalClient, "is_same_instance", lambda *_: True),
+    "no mark before a CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _skip_pending_attempt),
+    "no intent before a DROP": lambda: patch.object(ClaimHandle, "record_intent", _skip_step),
+    "no wait for what may be under way": lambda: patch.object(InFlightStatements, "is_in_flight", lambda *_: False),
+    "whatever has the name is a lost CREATE's": lambda: patch.object(
+        decide, "matches_pending_create", _ignore_creation_time
+    ),
+    "what isn't seen is gone": lambda: patch.object(delete, "decide_deletion", _assume_absent),
+    "no wait for what is declared inside": lambda: patch.object(delete, "check_children", _no_blocker),
+    "no look for what else is inside": lambda: patch.object(preflight, "check_contents", _skip_step),
+    "another identity is as good": lambda: patch.object(claims, "find_stale_claims", _ignore_pinned_claims),
+    "columns that nobody gave up are dropped": lambda: patch.object(
+        _column_diff, "_diff_undeclared", _drop_undeclared_columns
+    ),
+    "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _skip_step),
+}
+"""Patches by description of the injected bug."""
+
+
+def find_violation(mutant: str) -> str | None:
+    """Return the first line of the invariant violation that a mutant causes, or None if it survives."""
+    with MUTANTS[mutant]():
+        try:
+            run_machine(ReconcilerMachine, _MAX_RUNS, phases=(hypothesis.Phase.generate,))
+        except AssertionError as error:
+            return str(error).partition("\n")[0] or type(error).__name__
+    return None
+
+
+def main(chosen: Annotated[list[str] | None, typer.Argument(help="Which ones; by default, all.")] = None) -> None:
+    """Print the violation that each mutant causes, and fail if any survives."""
+    survivors = 0
+    for mutant in chosen or MUTANTS:
+        violation = find_violation(mutant)
+        survivors += violation is None
+        typer.echo(f"{mutant}: {violation or 'SURVIVES'}")
+    if survivors:
+        raise typer.Exit(1)
+
+
+if __name__ == "__main__":
+    typer.run(main)

@@ -1,0 +1,85 @@
+"""Parsed write statements, delayed statements, and the listener interface for the model's events."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Coroutine
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.driver import StatementResult
+from tests.harness.fakes.emulated_account import READ_VERBS
+from tests.reliability.model.objects import ModelObjectName, ObjectInstance
+
+_WRITE = re.compile(r'(\w+)(?: OR ALTER)?(?: TRANSIENT)? (WAREHOUSE|DATABASE|SCHEMA|TABLE|ROLE) ("\w+"(?:\."\w+")*)')
+
+
+@dataclass(frozen=True, slots=True)
+class WriteStatement:
+    """A write statement sent by the controller.
+
+    Attributes:
+        verb: CREATE, ALTER or DROP.
+        ref: Name of the affected object.
+        sender: The resource being reconciled.
+    """
+
+    verb: str
+    ref: ModelObjectName
+    sender: Key
+    text: str
+
+    @classmethod
+    def parse(cls, text: str, query_tag: str) -> WriteStatement | None:
+        """Parse a statement. Return None for a read."""
+        if text.startswith(READ_VERBS):
+            return None
+        matched = _WRITE.match(text)
+        assert matched, f"what is {text}?"
+        tag = json.loads(query_tag)
+        return cls(
+            matched[1],
+            ModelObjectName.parse(matched[2], matched[3]),
+            Key(tag["kind"], tag["namespace"], tag["name"]),
+            text,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class DelayedStatement:
+    """A statement that is still in flight after its sender stopped waiting for the response.
+
+    Attributes:
+        deliver: Executes the statement.
+        deadline: Monotonic time after which the statement can no longer arrive.
+        intended: The object that existed when the statement was sent.
+    """
+
+    write: WriteStatement
+    deliver: Callable[[], Coroutine[Any, Any, StatementResult]]
+    deadline: float
+    intended: ObjectInstance | None
+
+
+class ModelListener:
+    """Receives the model's events. Subclasses check invariants."""
+
+    def on_write(self, write: WriteStatement) -> None:
+        """Called before a write statement is executed."""
+
+    def on_statement(self, text: str) -> None:
+        """Called before any statement is sent."""
+
+    def on_created(self, write: WriteStatement) -> None:
+        """Called after a CREATE succeeds."""
+
+    def on_late_arrival(self, delayed: DelayedStatement) -> None:
+        """Called before a delayed statement is executed."""
+
+    def on_claim_write(self, before: Object | None, after: Object | None) -> None:
+        """Called when a claim is written."""
+
+    def on_finalizer_removed(self, resource: Object) -> None:
+        """Called when Freehold's finalizer is removed."""

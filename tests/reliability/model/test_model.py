@@ -1,0 +1,30 @@
+"""Runs the model test in-process and through the real driver. The runs are deterministic and vary with MODEL_SEED."""
+
+from __future__ import annotations
+
+import os
+from functools import partial
+from pathlib import Path
+
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.reliability.model.machine import ReconcilerMachine, run_machine
+from tests.reliability.model.remote_account import REMOTE_SEED as ACCOUNT
+from tests.reliability.model.remote_account import RemoteAccount
+
+RUNS = int(os.environ.get("MODEL_RUNS", "150"))
+
+
+def test_only_owned_objects_change_and_state_converges() -> None:
+    run_machine(ReconcilerMachine, RUNS)
+
+
+def test_invariants_hold_through_real_driver(tmp_path: Path) -> None:
+    emulator = EmulatorProcess(tmp_path, ACCOUNT)
+
+    class RemoteMachine(ReconcilerMachine):
+        account = partial(RemoteAccount, emulator)
+
+    try:
+        run_machine(RemoteMachine, max(RUNS // 30, 1))
+    finally:
+        emulator.stop()

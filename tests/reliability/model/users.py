@@ -1,0 +1,158 @@
+"""Simulated kubectl actions and queries against the in-memory API server."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Coroutine, Mapping
+from typing import Any
+
+from freehold.api.common import Reference
+from freehold.api.resource import ResourceType
+from freehold.catalog.resolve import live_getter
+from freehold.claims.model import CLAIM
+from freehold.claims.store import ClaimStore
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Outcome
+from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
+from tests.harness.fakes.memory_kube import StorageKey, deep_copy
+from tests.reliability.model.cluster import NotifyingApi
+from tests.reliability.model.objects import ModelObjectName
+
+NAMESPACES = ("n", "m")
+PREFIX = "freehold.dev/"
+
+_RESOURCES = frozenset(kind.resource.path.plural for kind in KINDS.values())
+_IMMUTABLE_FIELDS = ("name", "databaseName", "databaseRef", "schemaName", "schemaRef")
+"""Fields that the API server makes immutable."""
+
+
+class SimulatedUsers:
+    """User actions and queries.
+
+    Args:
+        wait: Runs a coroutine to completion.
+    """
+
+    def __init__(
+        self, kube: NotifyingApi, wait: Callable[[Coroutine[Any, Any, AdmissionResult]], AdmissionResult]
+    ) -> None:
+        self._kube, self._wait = kube, wait
+        config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
+        status = {"account": {"key": ACCOUNT_FACTS.key, "name": ACCOUNT_FACTS.name}}
+        for namespace in NAMESPACES:
+            kube.put(PROVIDER_CONFIG.path, "default", namespace, spec=dict(config), status=status)
+        for kind in KINDS.values():
+            self.apply_crd(kind.name)
+
+    # --- Actions ---
+
+    def apply(self, key: Key, spec: Mapping[str, Any], *, webhook: bool) -> None:
+        """Simulate `kubectl apply`. Immutable fields of an existing resource keep their values."""
+        existing = self.get(key)
+        if existing and existing.deleting:
+            return
+        path, metadata = KINDS[key.kind].resource.path, {"generation": 1, "uid": f"uid-{key}"}
+        if existing:
+            changed = {name: value for name, value in spec.items() if name not in _IMMUTABLE_FIELDS}
+            spec = {**changed, **{name: existing.spec[name] for name in _IMMUTABLE_FIELDS if name in existing.spec}}
+            if spec == existing.spec:
+                return
+            metadata = {**existing.metadata, "generation": existing.generation + 1}
+        new = Object(
+            {"kind": key.kind, "metadata": {"namespace": key.namespace, "name": key.name, **metadata}, "spec": spec}
+        )
+        if webhook and self._denied(path, new, existing):
+            return
+        kept = {"status": existing.status} if existing else {}
+        self._kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), **kept)
+
+    def annotate(self, key: Key, name: str, value: str | None) -> None:
+        """Set an annotation with Freehold's prefix, or remove it if the value is None."""
+        if existing := self._kube.objects.get(_store_key(key)):
+            kept = {
+                each: text
+                for each, text in existing["metadata"].get("annotations", {}).items()
+                if each != PREFIX + name
+            }
+            existing["metadata"]["annotations"] = kept if value is None else {**kept, PREFIX + name: value}
+
+    def confirm_force_new(self, key: Key) -> None:
+        """Set the force-new annotation to the hash of the current spec."""
+        if existing := self.get(key):
+            kind = KINDS[key.kind]
+            self.annotate(key, "force-new", hashes.spec_hash(kind, kind.spec.model_validate(existing.spec)))
+
+    def delete(self, key: Key) -> None:
+        """Simulate `kubectl delete`."""
+        if stored := self._kube.objects.get(_store_key(key)):
+            stored["metadata"].setdefault("deletionTimestamp", "2026-11-30T13:00:00Z")
+            stored["metadata"]["generation"] += 1
+            if not stored["metadata"].get("finalizers"):
+                self._kube.remove(KINDS[key.kind].resource.path, key.name, key.namespace)
+
+    def configure_provider(self, namespace: str, deletion: Mapping[str, Any], *, abandon: bool) -> None:
+        """Set the deletion settings of a namespace's ProviderConfig."""
+        stored = self._kube.objects[PROVIDER_CONFIG.path.plural, namespace, "default"]
+        stored["spec"] = {**stored["spec"], "deletion": dict(deletion)}
+        stored["metadata"]["annotations"] = {f"{PREFIX}abandon-dependents": "true"} if abandon else {}
+
+    def apply_crd(self, kind: str, *, deleting: bool = False) -> None:
+        """Apply a kind's CustomResourceDefinition, or mark it as terminating."""
+        metadata = {"deletionTimestamp": "2026-11-30T13:00:00Z"} if deleting else {}
+        self._kube.put(CUSTOM_RESOURCE_DEFINITIONS, KINDS[kind].resource.path.crd_name, metadata=metadata)
+
+    def _denied(self, path: ResourceType, new: Object, old: Object | None) -> bool:
+        operation = "UPDATE" if old else "CREATE"
+        request = AdmissionRequest("", operation, path.group, path.kind, new.namespace, "", "", False, new, old)  # type: ignore[arg-type]
+        admission = AdmissionValidator(ClaimStore(self._kube), live_getter(self._kube), allowed_hosts=())
+        return self._wait(admission.review(request)).outcome is Outcome.DENIED
+
+    # --- Queries ---
+
+    @property
+    def resources(self) -> list[Object]:
+        return [Object(body) for (plural, _, _), body in self._kube.objects.items() if plural in _RESOURCES]
+
+    @property
+    def claims(self) -> list[Object]:
+        return [Object(body) for (plural, _, _), body in self._kube.objects.items() if plural == CLAIM.path.plural]
+
+    def get(self, key: Key) -> Object | None:
+        body = self._kube.objects.get(_store_key(key))
+        return Object(deep_copy(body)) if body else None
+
+    def config_of(self, key: Key) -> Object:
+        return Object(self._kube.objects[PROVIDER_CONFIG.path.plural, key.namespace, "default"])
+
+    def is_crd_terminating(self, kind: str) -> bool:
+        return Object(
+            self._kube.objects[CUSTOM_RESOURCE_DEFINITIONS.plural, "", KINDS[kind].resource.path.crd_name]
+        ).deleting
+
+    def claim_of(self, ref: ModelObjectName) -> Object | None:
+        body = self._kube.objects.get((CLAIM.path.plural, "", ref.identity.hash))
+        return Object(body) if body else None
+
+    def references(self, resource: Object) -> list[Key]:
+        """Return the keys of the parents that a resource references."""
+        fields = {name: resource.spec.get(f"{name.lower()}Ref") for name in ("Database", "Schema")}
+        refs = {kind: Reference.model_validate(each) for kind, each in fields.items() if each}
+        return [Key(kind, each.namespace or resource.namespace, each.name) for kind, each in refs.items()]
+
+    def managed_object(self, resource: Object) -> ModelObjectName | None:
+        """Return the name of the object that a resource manages, or None if a parent is not declared."""
+        container: tuple[str, ...] = ()
+        for kind in ("Database", "Schema")[: KINDS[resource.kind].level.value - 1]:
+            named = resource.spec.get(f"{kind.lower()}Name")
+            parent = next((self.get(each) for each in self.references(resource) if each.kind == kind), None)
+            if named is None and parent is None:
+                return None
+            container = (*container, named or parent.spec["name"])  # type: ignore[union-attr]  # one is set
+        return ModelObjectName(resource.kind, (*container, resource.spec["name"]))
+
+
+def _store_key(key: Key) -> StorageKey:
+    return KINDS[key.kind].resource.path.plural, key.namespace, key.name

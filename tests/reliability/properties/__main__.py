@@ -1,0 +1,91 @@
+"""Long run of the property tests: `python -m tests.reliability.properties --cases 1000000 --seed 7`. It ends with a JSON summary.
+
+In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
+that contains such strings. Lifecycles are counted separately.
+"""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import gc
+import json
+import sys
+import time
+from collections import Counter
+from collections.abc import Sequence
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from tests.reliability.properties.custom_kinds import run_sql_statement_lifecycle
+from tests.reliability.properties.environment import PropertyEnvironment
+from tests.reliability.properties.generators.schemas import spec_node
+from tests.reliability.properties.injection import InjectionChecker
+from tests.reliability.properties.lifecycles import LifecycleRunner
+
+_PAIRS, _DRAWS = 8, 8
+"""Spec pairs per kind and round, and draws of hostile strings per pair."""
+_MAX_IDLE_ROUNDS = 20
+"""Consecutive rounds without a new case after which the run stops."""
+
+
+async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
+    env, stats, records = PropertyEnvironment(), InjectionChecker(), {kind.name: LifecycleRunner() for kind in kinds}
+    await env.create_prerequisites()
+    gc.freeze()
+    number, last_productive, failures = first, first, 0
+    while stats.cases < cases and number - last_productive < _MAX_IDLE_ROUNDS:
+        before = stats.cases
+        for kind in kinds:
+            record, fields = records[kind.name], list(spec_node(kind.name).fields)
+            await record.run(env, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
+            for pair in range(_PAIRS):
+                stats.check(kind, f"{seed}/{kind.name}/{number}/{pair}", draws=_DRAWS)
+            for each in (*record.failures, *stats.failures):
+                failures += 1
+                _print(f"{each}\nagain: --seed {seed} --kind {kind.name} --round {number} --cases 1\n")
+            record.failures, stats.failures = [], []
+        try:
+            await run_sql_statement_lifecycle(env, f"{seed}/{number}")
+        except AssertionError as error:
+            failures += 1
+            _print(f"SQLStatement: {error}\nagain: --seed {seed} --round {number} --cases 1\n")
+        number += 1
+        last_productive = number if stats.cases > before else last_productive
+        if stats.cases * 20 // cases > before * 20 // cases:
+            _print(f"{stats.cases:,} of {cases:,} cases\n")
+    completed = [each.completed for each in records.values()]
+    summary = {
+        "seed": seed,
+        "cases": stats.cases,
+        "statements": stats.statements,
+        "pairsOfSpecs": stats.pairs,
+        "wholeLives": sum(completed),
+        "fewestOfAKind": min(completed),
+        "refusedLives": sum((each.rejected for each in records.values()), Counter[str]()),
+        "failures": failures,
+        "processorSeconds": round(time.process_time()),
+    }
+    _print(json.dumps(summary))
+    return not failures and stats.cases >= cases and min(completed) >= (number - first) // 10
+
+
+def _print(text: str) -> None:
+    sys.stdout.write(f"{text}\n")
+    sys.stdout.flush()
+
+
+def main() -> int:
+    """Run the rounds. Return 1 on any failure, or if less than a tenth of a kind's lifecycles complete."""
+    parser = argparse.ArgumentParser(prog="python -m tests.reliability.properties", description=__doc__)
+    parser.add_argument("--cases", type=int, default=1_000_000, help="after how many no further round begins")
+    parser.add_argument("--seed", default="0")
+    parser.add_argument("--kind", action="append", choices=KINDS, metavar="KIND", help="all by default")
+    parser.add_argument("--round", type=int, default=0, help="the one to begin with")
+    args = parser.parse_args()
+    kinds = [KINDS[name] for name in args.kind or KINDS]
+    return 0 if asyncio.run(_run(kinds, args.seed, args.cases, args.round)) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

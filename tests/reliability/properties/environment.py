@@ -1,0 +1,198 @@
+"""The reconciler, the Snowflake client and the emulator's engine in one process, with a cheap reset."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from freehold.base.sql import Sql, keywords
+from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_devstack.snowflake.catalog.store import Catalog
+from freehold_devstack.snowflake.engine.engine import Engine
+from freehold_devstack.snowflake.engine.journal import Journal
+from freehold_devstack.snowflake.engine.queries import QueryHistory
+from freehold_devstack.snowflake.engine.state import StateLine
+from tests.harness.fakes.emulated_account import (
+    OUR_ROLE,
+    DirectConnection,
+    InProcessAccount,
+    InterceptedClient,
+    SqlConnection,
+)
+from tests.harness.fakes.reconciler import (
+    ACCOUNT,
+    SETTINGS,
+    CrashingKube,
+    CrashPoint,
+    FrozenReflector,
+    build_dependencies,
+)
+from tests.reliability.properties.generators import prerequisites
+from tests.reliability.properties.generators.prerequisites import SpecTree
+
+NAMESPACE = "n"
+_READS = ("SHOW ", "DESCRIBE ", "SELECT ", "LIST ")
+_PATHS = {name: kind.resource.path for name, kind in KINDS.items()} | {"SQLStatement": SQL_STATEMENT.resource.path}
+_START_SECONDS = 1_800_000_000
+
+
+class RestorableAccounts(InProcessAccount):
+    """Freehold's account and its peer accounts."""
+
+    def __init__(self) -> None:
+        ticks = (_START_SECONDS + number / 1000 for number in itertools.count())
+        self._engine = Engine(clock=ticks.__next__)
+        self._engine.add_accounts(*prerequisites.ACCOUNTS)
+
+    async def connect(self) -> SqlConnection:
+        connection = DirectConnection(self._engine)
+        await connection.execute(keywords("USE WAREHOUSE READING"))
+        return connection
+
+    def run(self, statement: str) -> None:
+        """Execute a statement as another user with Freehold's role."""
+        self._engine.run_as(statement, role=OUR_ROLE)
+
+    def snapshot(self) -> list[StateLine]:
+        """Return a snapshot of all accounts."""
+        lines = []
+        for name, account in self._engine.accounts.items():
+            catalog, ids = account.catalog, range(account.catalog.next_id)
+            grants = [grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each))]
+            lines.append(StateLine(name, None, [catalog[each] for each in ids], grants))
+        return lines
+
+    def restore(self, saved: list[StateLine]) -> None:
+        """Restore all accounts from a snapshot."""
+        self._engine.journal, self._engine.queries = Journal(), QueryHistory()
+        for line in saved:
+            catalog = self._engine.accounts[line.account].catalog = Catalog()
+            line.apply(catalog)
+
+
+class PropertyEnvironment:
+    """An in-memory API server, emulated accounts and a reconciler.
+
+    Attributes:
+        written: Write statements sent since the last `reset`.
+    """
+
+    def __init__(self) -> None:
+        self.accounts = RestorableAccounts()
+        self.written: list[str] = []
+        self._kube = kube = CrashingKube(CrashPoint(0, done=False))
+        self._configure({})
+        for path in _PATHS.values():
+            kube.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
+        self._save()
+        self.reset()
+
+    def _configure(self, fields: SpecTree) -> None:
+        spec = {"account": "O-A", "authenticationType": "KeyPair", "role": "R", **fields}
+        self._kube.put(PROVIDER_CONFIG.path, "default", NAMESPACE, spec=spec, status={"account": ACCOUNT.model_dump()})
+
+    async def create_prerequisites(self) -> None:
+        """Create the prerequisite objects and save the state that `reset` restores."""
+        for kind in prerequisites.referenced_kinds():
+            for name in prerequisites.declared_resources(kind):
+                await self._ensure(Key(kind, NAMESPACE, name))
+        for statement in prerequisites.STATEMENTS:
+            self.accounts.run(statement)
+        self._save()
+
+    async def _ensure(self, key: Key) -> None:
+        if self.get(key):
+            return
+        tree = prerequisites.declared_resources(key.kind)[key.name]
+        for each in find_references(KINDS[key.kind].spec.model_validate(tree), NAMESPACE):
+            await self._ensure(Key(each.kind, NAMESPACE, each.name))
+        problem = await self.apply(key, tree)
+        assert not problem, f"{key}: {problem}"
+
+    def _save(self) -> None:
+        self._saved = dict(self._kube.objects), self.accounts.snapshot()
+        self._caches = {name: FrozenReflector(self._kube, kind.resource.path) for name, kind in KINDS.items()}
+        for each in self._caches.values():
+            each.synced.set()
+
+    def reset(self, provider: SpecTree | None = None) -> None:
+        """Restore the saved state and start a new reconciler. `provider` has additional ProviderConfig fields."""
+        objects, accounts = self._saved
+        self._kube.objects, self._kube.writes, self.written = dict(objects), [], []
+        self.accounts.restore(accounts)
+        if provider:
+            self._configure(provider)
+        # Each clock read advances one second, so the rate limiter never waits.
+        clock = itertools.count(0.0).__next__
+        secrets = {name: (name, data) for name, data in prerequisites.SECRETS.items()}
+        deps = build_dependencies(
+            self._kube, InterceptedClient(self.accounts, self._execute, clock), clock, [], secrets=secrets
+        )
+        self._deps = replace(deps, reflectors={**deps.reflectors, **self._caches})
+        self._reconciler = ManagedReconciler(self._deps)
+        self._statements = SQLStatementReconciler(replace(self._deps, sql_policy=ScriptPolicy(enabled=True)))
+
+    async def _execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
+        if not statement.text.startswith(_READS):
+            self.written.append(statement.text)
+        return await connection.execute(statement, query_tag)
+
+    def get(self, key: Key) -> Object | None:
+        """Return the stored resource, or None."""
+        body = self._kube.objects.get((_PATHS[key.kind].plural, key.namespace, key.name))
+        return Object(body) if body else None
+
+    async def apply(self, key: Key, tree: SpecTree, **metadata: Any) -> str:
+        """Store a resource and reconcile it once.
+
+        Returns:
+            The reason and message of an unhealthy condition, or an empty string if the resource is healthy or deleted.
+        """
+        old = self.get(key) or Object({"metadata": {"generation": 0}})
+        metadata = {**old.metadata, "generation": old.generation + (old.spec != tree), **metadata}
+        path = _PATHS[key.kind]
+        self._kube.put(path, key.name, key.namespace, metadata=metadata, spec=tree, status=old.status)
+        with suppress(RetryableError):
+            await (self._reconciler(key) if key.kind in KINDS else self._statements(key, 0.0))
+        for claim in self._claims():
+            self._deps.claim_index.on_change(None, claim)
+        stored = self.get(key)
+        return _first_problem({each["type"]: each for each in stored.status["conditions"]}) if stored else ""
+
+    def _claims(self) -> list[Object]:
+        new = sorted(self._kube.objects.keys() - self._saved[0].keys())
+        return [Object(self._kube.objects[key]) for key in new if key[0] == CLAIM.path.plural]
+
+    def claimed(self, kind: Kind) -> list[Target]:
+        """Return the targets of the existing claims that were created since the last `reset`."""
+        return [kind.target_for(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
+
+    async def observe(self, kind: Kind, target: Target) -> Observation | None:
+        """Observe an object or binding, including all detail queries."""
+        tag = QueryTag(kind=kind.name, namespace="", name="", uid="")
+        return await self._deps.snowflake.observe(SETTINGS, kind, target, "deep", tag, details=kind.details)
+
+
+def _first_problem(conditions: Mapping[str, Mapping[str, str]]) -> str:
+    for name, bad in (("Synced", "False"), ("Ready", "False"), ("DriftDetected", "True")):
+        if (condition := conditions.get(name)) and condition["status"] == bad:
+            return f"{condition['reason']}: {condition['message']}"
+    assert conditions["Ready"]["status"] == "True", conditions
+    return ""

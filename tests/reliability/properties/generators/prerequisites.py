@@ -1,0 +1,137 @@
+"""Objects that exist before a lifecycle starts: each referenced sample and a twin of it with a hostile name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import find_references, with_resolved_names
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold_devstack.snowflake.engine.seed import SeedAccount
+from tests.harness import sample_manifests
+from tests.reliability.properties.generators.references import run_resolver
+from tests.reliability.properties.generators.schemas import COMMON_FIELDS, SchemaNode, spec_node
+
+SpecTree = Mapping[str, Any]
+"""A spec in manifest form."""
+
+_DATA = yaml.load(Path(__file__).with_suffix(".yaml").read_text(), yaml.CSafeLoader)
+_TWIN_SUFFIX = ' it\'s "a.b", $$; -- \\ é'
+
+ACCOUNTS = tuple(SeedAccount.model_validate(each) for each in _DATA["accounts"])
+STATEMENTS: Sequence[str] = _DATA["statements"]
+ONLY_SET = frozenset(_DATA["onlySet"])
+UNOBSERVED_FIELDS = frozenset(_DATA["untold"])
+SECRETS = {
+    "texts": {"tame": "Correct-Horse-1", "hostile": f"Correct-Horse-2{_TWIN_SUFFIX}"},
+    "keys": dict(zip(("one", "other"), _DATA["values"]["rsaPublicKeyValue"], strict=True)),
+}
+
+
+def sample_fields(kind: str) -> dict[str, Any]:
+    """Return the spec of a kind's sample without the common fields."""
+    return {
+        name: value for name, value in sample_manifests.load_sample(kind)["spec"].items() if name not in COMMON_FIELDS
+    }
+
+
+@cache
+def declared_resources(kind: str) -> Mapping[str, SpecTree]:
+    """Return the resources of a kind that specs can reference, by name. The sample comes first."""
+    spec = sample_fields(kind)
+    twin = _patched(spec, {"name": spec["name"] + _TWIN_SUFFIX, **_DATA["twins"].get(kind, {})})
+    return {sample_manifests.load_sample(kind)["metadata"]["name"]: spec, "twin": twin}
+
+
+def base_specs(kind: str, wanted: Sequence[str]) -> list[SpecTree]:
+    """Return the base specs for an initial spec, preferring those that have the last wanted field."""
+    specs = [_patched(sample_fields(kind), each) for each in _DATA["beginnings"].get(kind, [{}])]
+    return [each for each in specs if each.keys() & {wanted[-1], f"{wanted[-1]}Ref"}] or specs
+
+
+def _patched(tree: SpecTree, patch: SpecTree) -> SpecTree:
+    return {name: value for name, value in {**tree, **patch}.items() if value is not None}
+
+
+def managed_names(kind: Kind, spec: SnowflakeSpec) -> Sequence[object]:
+    """Return the names of the objects or bindings that a spec manages.
+
+    Raises:
+        InvalidName: The spec results in an invalid name.
+    """
+    return run_resolver(kind.resolve_names(spec, "", KINDS), lambda ref: _spec(ref.kind, ref.name))
+
+
+@cache
+def _spec(kind: str, name: str) -> SnowflakeSpec:
+    return KINDS[kind].spec.model_validate(declared_resources(kind)[name])
+
+
+def resolve_references(kind: Kind, spec: SnowflakeSpec) -> SnowflakeSpec:
+    """Return the spec with its references replaced by names."""
+    named = with_resolved_names(
+        spec, {each.field: name_parts(each.kind, each.name) for each in find_references(spec, "")}
+    )
+    return named.model_copy(update={each.attribute: None for each in kind.fields if each.property.reference})
+
+
+@cache
+def securables() -> Sequence[tuple[str, tuple[str, ...]]]:
+    """Return the type and name parts of each declared object."""
+    kinds = (KINDS[each] for each in referenced_kinds())
+    return [
+        (kind.securable or kind.object_type, name_parts(kind.name, name))
+        for kind in kinds
+        for name in declared_resources(kind.name)
+    ]
+
+
+@cache
+def name_parts(kind: str, name: str) -> tuple[str, ...]:
+    """Return the name parts of a declared resource's object, outermost first."""
+    return (*sample_manifests.container_parts(KINDS[kind]), declared_resources(kind)[name]["name"])
+
+
+def referenced_kinds() -> list[str]:
+    """Return the kinds that any spec can reference."""
+    return sorted({referenced for kind in KINDS for referenced in _references_in(spec_node(kind))})
+
+
+def _references_in(node: SchemaNode) -> Iterator[str]:
+    if node.reference_property and node.reference_property.reference:
+        yield node.reference_property.reference
+    for each in (node.item,) if node.item else node.fields.values():
+        yield from _references_in(each)
+
+
+@cache
+def usable_values(kind: str, path: str) -> Sequence[Any] | None:
+    """Return the usable values for a field, or None if every valid value is usable."""
+    return next(
+        (options for suffix, options in _DATA["values"].items() if f".{kind}.{path}".endswith(f".{suffix}")), None
+    )
+
+
+def remedy(problem: str) -> str | None:
+    """Return the statement that another user must run to resolve a problem, or None."""
+    return next((statement for fragment, statement in _DATA["remedies"].items() if fragment in problem), None)
+
+
+def may_differ(difference: str) -> bool:
+    """Return True if an altered object is expected to differ from a new one in this way."""
+    return any(re.search(each, difference) for each in _DATA["differences"])
+
+
+def expected_rejection(message: str) -> str | None:
+    """Return the known reason why a valid spec was rejected, or None if the rejection is unexpected."""
+    known: Mapping[str, list[str]] = _DATA["refusals"]
+    return next(
+        (reason for reason, patterns in known.items() for each in patterns if re.search(each, message, re.DOTALL)), None
+    )

@@ -1,0 +1,223 @@
+"""The full lifecycle of one resource: create, update, remove optional fields and delete."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import product
+from typing import Any
+
+from freehold.kube.objects import Key
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import UNKNOWN
+from freehold.snowflake.model.property import SpecField, Target
+from freehold.snowflake.planner.state import RECONCILE_NOW
+from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.reliability.properties.custom_kinds import assert_no_exportable_secret
+from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
+from tests.reliability.properties.generators import prerequisites
+from tests.reliability.properties.generators.edits import SpecEditor
+from tests.reliability.properties.generators.prerequisites import SpecTree
+
+_TIMEOUT_SECONDS = 30
+"""Generous timeout. No step of a lifecycle waits for anything."""
+
+ObservedValues = dict[Target, dict[str, Any]]
+"""Observed field values of each object or binding."""
+
+
+class ExpectedRejection(Exception):
+    """A valid spec was rejected in the test environment for a known reason."""
+
+
+@dataclass
+class LifecycleRunner:
+    """Runs lifecycles and counts their results.
+
+    Attributes:
+        completed: Number of lifecycles that ran to the end.
+        rejected: Number of lifecycles that ended early, by expected reason.
+        fields: Pairs of action (`set`, `changed` or `removed`) and field that completed lifecycles covered.
+        failures: A message for each failure.
+    """
+
+    completed: int = 0
+    rejected: Counter[str] = field(default_factory=Counter)
+    fields: set[tuple[str, str]] = field(default_factory=set)
+    failures: list[str] = field(default_factory=list)
+
+    async def run(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
+        """Generate and run one lifecycle. The same arguments produce the same specs.
+
+        Args:
+            wanted: Fields to cover. The last one has priority.
+        """
+        lifecycle, editor = Lifecycle(env, kind), SpecEditor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
+        try:
+            first = editor.initial_spec(wanted)
+            second = editor.updated_spec(first, wanted)
+            async with asyncio.timeout(_TIMEOUT_SECONDS):
+                self.fields |= await lifecycle.run(first, second, editor.reduced_spec(second, wanted))
+        except ExpectedRejection as rejection:
+            self.rejected[str(rejection)] += 1
+        except Exception as error:
+            self.failures.append("\n".join((f"{kind.name}, life {seed}: {error!r}", *lifecycle.history)))
+        else:
+            self.completed += 1
+
+
+class Lifecycle:
+    """The lifecycle of one resource.
+
+    Attributes:
+        history: The specs so far, each followed by the statements that it caused.
+    """
+
+    def __init__(self, env: PropertyEnvironment, kind: Kind) -> None:
+        self.history: list[str] = []
+        self._env, self._kind, self._key = env, kind, Key(kind.name, NAMESPACE, "living")
+        self._observed_fields = [each for each in kind.fields if each.property.managed and each.property.observe]
+        self._deep_reconciles = 0
+
+    async def run(self, first: SpecTree, second: SpecTree, last: SpecTree) -> set[tuple[str, str]]:
+        """Run the lifecycle and return the pairs of action and field that it covered.
+
+        Args:
+            first: The spec to create the object with.
+            second: The spec to update it to.
+            last: The second spec with fewer fields.
+
+        Raises:
+            ExpectedRejection: The lifecycle ended early for a known reason.
+            AssertionError: A property is violated.
+        """
+        self._env.reset()
+        created = await self._converge(first)
+        assert self._env.written or not created, "nothing was sent"
+        # A field that is never read would compare equal to any value.
+        unread = {
+            f"{self._kind.name}.{name}" for each in created.values() for name in first if each.get(name) is UNKNOWN
+        }
+        assert unread <= prerequisites.UNOBSERVED_FIELDS, f"never compared: {unread - prerequisites.UNOBSERVED_FIELDS}"
+        full = await self._converge(second) if second != first else created
+        await self._assert_steady(second, deep=False)
+        reduced = await self._reduce(last, full) if last != second else full
+        await self._delete(last, [*created, *full, *reduced])
+        if last != first:
+            await self._compare_with_new(last, reduced)
+        return {
+            *(("set", name) for name in (*first, *second)),
+            *(("changed", name) for name in second if second[name] != first.get(name)),
+            *(("removed", name) for name in (*first, *second) if name not in last),
+        }
+
+    async def _converge(self, tree: SpecTree) -> ObservedValues:
+        """Assert that one reconcile applies the spec and that the next one changes nothing."""
+        self.history.append(f"spec: {tree}")
+        await self._apply(tree)
+        await self._assert_steady(tree)
+        resource = self._env.get(self._key)
+        assert resource
+        assert_no_exportable_secret(self._kind, resource)
+        return await self._observe()
+
+    async def _reduce(self, tree: SpecTree, before: ObservedValues) -> ObservedValues:
+        """Assert that removed fields without a reset form keep their values, and that removed fields become unmanaged."""
+        accounts = self._env.accounts
+        full = accounts.snapshot()
+        observed = await self._converge(tree)
+        kept = [each for each in self._observed_fields if self._is_kept(each, tree)]
+        self._assert_same(kept, observed, before, "before its removal")
+        # A property derived from several fields stays managed while any of them is set. Restoring another would be
+        # drift.
+        spec = self._kind.spec.model_validate(tree)
+        derived = [
+            each.name for each in self._observed_fields if each.property.derived and each.value(spec) is not None
+        ]
+        if any(observed[target][name] != before[target][name] for target, name in product(observed, derived)):
+            return observed
+        reduced = accounts.snapshot()
+        self.history.append("somebody sets again what was removed")
+        accounts.restore(full)
+        await self._assert_steady(tree)
+        accounts.restore(reduced)
+        return observed
+
+    async def _delete(self, tree: SpecTree, targets: list[Target]) -> None:
+        """Delete the resource and assert that nothing it ever managed remains."""
+        env, binding_statements = self._env, self._kind.filling
+        self.history.append("deleted")
+        await self._apply(tree, deletionTimestamp="2026-11-30T13:00:00Z")
+        assert env.get(self._key) is None, "the resource stays"
+        assert not env.claimed(self._kind), "a claim stays"
+        for target in dict.fromkeys(targets):
+            if observed := await env.observe(self._kind, target):
+                assert binding_statements, "the object stays"
+                assert target.binding
+                assert (
+                    binding_statements.empty(binding_statements.named(target.binding, observed.row), False) is None
+                ), f"{target} stays"
+                if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
+                    assert binding_statements.free(observed.row, OUR_ROLE), f"{target} hasn't returned"
+
+    async def _compare_with_new(self, tree: SpecTree, observed: ObservedValues) -> None:
+        """Assert that ALTERs and resets produce the same object as CREATE. This check is independent of Freehold's
+        diff.
+        """
+        self._env.reset()
+        self.history.append("made anew")
+        await self._apply(tree)
+        new = await self._observe()
+        self._assert_same(
+            [each for each in self._observed_fields if not self._is_kept(each, tree)], observed, new, "in a new object"
+        )
+
+    def _is_kept(self, each: SpecField, tree: SpecTree) -> bool:
+        return each.property.reset.keep and each.name not in tree
+
+    async def _apply(self, tree: SpecTree, **metadata: Any) -> None:
+        problem, _ = await self._reconcile(tree, **metadata)
+        if remedy := prerequisites.remedy(problem):
+            (target,) = self._env.claimed(self._kind)
+            self._env.accounts.run(remedy.format(name=target.name.text))
+            problem, _ = await self._reconcile(tree, **metadata)
+        if problem and (reason := prerequisites.expected_rejection(f"{self._kind.name} {problem} in {tree}")):
+            raise ExpectedRejection(reason)
+        assert not problem, problem
+
+    async def _assert_steady(self, tree: SpecTree, *, deep: bool = True) -> None:
+        """Assert that a reconcile only reads and reports no problem."""
+        self._deep_reconciles += deep
+        problem, written = await self._reconcile(tree, annotations={RECONCILE_NOW: str(self._deep_reconciles)})
+        assert not written, f"sent at rest: {written}"
+        assert not problem, f"at rest: {problem}"
+
+    async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
+        before = len(self._env.written)
+        problem = await self._env.apply(self._key, tree, **metadata)
+        written = self._env.written[before:]
+        self.history += [f"  {each!r}" for each in written]
+        return problem, written
+
+    async def _observe(self) -> ObservedValues:
+        values, claimed = {}, self._env.claimed(self._kind)
+        assert claimed, "nothing is claimed"
+        # A grant on ALL objects of a type is visible only as grants on the individual objects.
+        for target in (each for each in claimed if not (each.binding and bulk_grants.parse_bulk_grant(each.binding))):
+            observed = await self._env.observe(self._kind, target)
+            assert observed, f"{target} isn't there"
+            values[target] = {each.name: each.property.read(observed) for each in self._observed_fields}
+        return values
+
+    def _assert_same(
+        self, fields: list[SpecField], observed: ObservedValues, other: ObservedValues, where: str
+    ) -> None:
+        assert observed.keys() == other.keys(), f"something else is claimed {where}"
+        for target, name in product(observed, (each.name for each in fields)):
+            if observed[target][name] != other[target][name]:
+                difference = f"{self._kind.name}.{name} is {observed[target][name]}, {where} {other[target][name]}"
+                assert prerequisites.may_differ(difference), difference

@@ -1,0 +1,112 @@
+"""Checks that a statement parses as intended: as a single statement with exactly the names and strings of the spec."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from functools import lru_cache
+
+from freehold.base.identifiers import InvalidName, split
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.loading._format_options import decode_escapes
+from freehold_devstack.snowflake.engine.dispatch import parse
+from freehold_devstack.snowflake.objects import load
+from freehold_devstack.snowflake.sql.errors import SqlError
+from freehold_devstack.snowflake.sql.tokens import Token, TokenKind, tokenize
+from tests.reliability.properties.generators.specs import PLACEHOLDER_PREFIX
+
+TYPES = load()
+_IGNORED_ERRORS = {
+    2: "the endpoint doesn't have that yet",
+    904: "SQL that people wrote names a column that isn't there",
+    2025: "a list names a column twice, which Snowflake alone refuses so far",
+    2263: "SQL that people wrote is no default",
+    11201: "SQL that people wrote has another value each time",
+    11202: "SQL that people wrote has a subquery",
+    2023: "SQL that people wrote has another type",
+}
+"""Error numbers that do not indicate a defect in Freehold, with the reason."""
+_USER_SQL_ERRORS = ("Invalid expression [", "Invalid WHEN condition [", "Invalid collation specification")
+"""Message fragments of errors caused by user-written SQL."""
+_QUOTED_TOKENS = frozenset({TokenKind.QUOTED, TokenKind.STRING})
+_PLACEHOLDER = re.compile(rf"{PLACEHOLDER_PREFIX}(?:A|R[0-9A-F]{{8}}N)\d{{4}}Z+", re.IGNORECASE)
+_cached_tokenize = lru_cache(maxsize=256)(tokenize)
+
+
+def _parse_identifier(text: str) -> str:
+    """Parse a string as an SQL identifier. Unquoted identifiers are converted to uppercase."""
+    try:
+        return split(text)[0]
+    except InvalidName:
+        return text.upper()
+
+
+_FORMS: tuple[Callable[[str], str], ...] = (
+    str,
+    str.upper,  # a login name
+    lambda text: text.replace('"', '""'),  # a name inside a string that is parsed as SQL again
+    lambda text: text.replace("\\", "_"),  # a SHOW ... LIKE pattern
+    _parse_identifier,  # a user-written SQL identifier
+    lambda text: _parse_identifier(text).replace('"', '""'),  # such an identifier inside such a string
+    decode_escapes,  # a file format option, which may be an escape sequence
+)
+"""Forms that a string may take in a literal or quoted name. Case-insensitive values also appear in lowercase."""
+
+
+class MisparsedError(AssertionError):
+    """A statement does not parse as intended."""
+
+
+def assert_parses(statement: Sql) -> None:
+    """Assert that the emulator can parse a statement.
+
+    Raises:
+        MisparsedError: Parsing failed for a reason other than the ignored ones.
+    """
+    try:
+        parse(statement.text, TYPES)
+    except SqlError as error:
+        if error.number in _IGNORED_ERRORS or any(each in error.message for each in _USER_SQL_ERRORS):
+            return
+        raise MisparsedError(f"{error.code} {error.message}\n{statement.text!r}") from error
+
+
+def assert_same_structure(benign: Sql, hostile: Sql, strings: Mapping[str, str]) -> None:
+    """Assert that a statement with hostile strings has the same tokens as its version with placeholders.
+
+    Args:
+        strings: The hostile string for each placeholder.
+
+    Raises:
+        MisparsedError: The statements differ in anything other than these strings.
+    """
+    assert_parses(hostile)
+    expected, actual = _cached_tokenize(benign.text), tokenize(hostile.text)
+    if [each.kind for each in expected] != [each.kind for each in actual]:
+        raise MisparsedError(f"it has other parts than {benign.text!r}\n{hostile.text!r}")
+    pairs = zip(expected, actual, strict=True)
+    differing = [(one, other) for one, other in pairs if one.value != other.value or PLACEHOLDER_PREFIX in one.value]
+    # Ignore the order, because lists may be sorted.
+    unmatched = Counter((each.kind, each.value) for _, each in differing)
+    for each, _ in differing:
+        candidate = next((value for value in _hostile_values(each, strings) if unmatched[each.kind, value]), None)
+        if candidate is None:
+            raise MisparsedError(f"nothing in it is {each.text!r} of {benign.text!r}\n{hostile.text!r}")
+        unmatched[each.kind, candidate] -= 1
+
+
+def _hostile_values(token: Token, strings: Mapping[str, str]) -> Iterator[str]:
+    """Yield the possible values of a token after its placeholders are replaced by hostile strings."""
+    value = token.value
+    if token.kind in _QUOTED_TOKENS and (placeholders := _PLACEHOLDER.findall(value)):
+        replacements = [(each.upper(), strings[each.upper()]) for each in placeholders]
+        for form in _FORMS:
+            candidate = value
+            for placeholder, hostile in replacements:
+                candidate = candidate.replace(placeholder, form(hostile)).replace(
+                    placeholder.lower(), form(hostile).lower()
+                )
+            yield candidate
+    else:
+        yield value

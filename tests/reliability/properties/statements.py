@@ -1,0 +1,64 @@
+"""Statements of a resource's lifecycle, generated from specs without a server."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from freehold.base.sql import Sql
+from freehold.snowflake.model.kind import BindingStatements, Kind
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Change, Target, values_to_compare
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.planner import diff, statements
+from freehold.snowflake.planner.hashes import field_hashes
+
+
+def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
+    """Yield the queries about an object and the statement that drops or unbinds it."""
+    yield kind.build_show(target)
+    if kind.filling is None:
+        yield kind.build_show_all(target)
+    if kind.parameters:
+        yield kind.build_show_parameters(target)
+    yield from (query(target) for query in kind.details.values())
+    yield from (each.query(target) for each in kind.content)
+    if kind.filling is None:
+        yield diff.build_drop(kind, target)
+    elif (
+        target.binding
+        and kind.filling.named is BindingStatements.named
+        and (unbind := kind.filling.empty(target.binding, False))
+    ):
+        yield unbind
+
+
+def update_statements(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[Sql, ...]:
+    """Return the statements that change an object from the old spec to the new one."""
+    diffs = tuple(
+        each for each in field_diffs(kind, old, new) if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE)
+    )
+    observation = Observation({"name": target.parts[-1] if target.parts else ""})
+    return tuple(step.statement for step in statements.build_alter(kind, target, new, observation, diffs))
+
+
+def field_diffs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
+    """Yield the field diffs, using the old spec as the observed state."""
+    sent = field_hashes(kind, old)
+    for field in (each for each in kind.fields if each.property.managed):
+        old_values = {each.name: value for each, value in values_to_compare(field, old, sent)}
+        for each, after in values_to_compare(field, new, sent):
+            prop, before = each.property, old_values.get(each.name)
+            if before == after:
+                continue
+            if prop.diff is not None:
+                observed = prop.codec.canonical(before if before is not None else ())
+                yield from (FieldDiff.from_item(each, item_diff) for item_diff in prop.diff(new, observed, sent))
+            elif after is not None or not prop.reset.keep:
+                observed, desired = (
+                    prop.canonical(prop.effective_value(before)),
+                    prop.canonical(prop.effective_value(after)),
+                )
+                if observed != desired:  # equal canonical values need no change
+                    change = prop.change_between(observed, desired)
+                    yield FieldDiff(each, prop.canonical(after), observed, change)

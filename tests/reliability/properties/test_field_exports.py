@@ -1,0 +1,86 @@
+"""Creates, updates with hostile values and deletes FieldExports that share a ConfigMap or Secret, in random order."""
+
+from __future__ import annotations
+
+import base64
+import json
+import random
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.api.resource import ResourceType
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, TARGETS
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
+from tests.harness.fakes.reconciler import START_TIME, CrashingKube, CrashPoint, MemorySnowflake, build_dependencies
+from tests.reliability.properties.generators import hostile_strings
+
+EXPORTS, SOURCES = FIELD_EXPORT.resource.path, KINDS["Warehouse"].resource.path
+READY = {
+    "type": "Ready", "status": "True", "reason": "Available", "message": "", "observedGeneration": 1,
+    "lastTransitionTime": START_TIME.isoformat(),
+}  # fmt: skip
+
+
+class ServerSideApplyApi(CrashingKube):
+    """Server-side apply for `data`. It reports no conflicts, so only the reconciler protects the keys of other
+    managers.
+    """
+
+    async def apply(
+        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
+    ) -> Object:
+        if path.kind not in TARGETS:
+            return await super().apply(path, name, namespace, body)
+        stored, manager = self._find(path, namespace, name), options["field_manager"]
+        owned = {each["manager"]: each["fieldsV1"]["f:data"] for each in stored["metadata"].get("managedFields", ())}
+        kept = {key: value for key, value in stored.get("data", {}).items() if f"f:{key}" not in owned.get(manager, ())}
+        owned[manager] = {f"f:{key}": {} for key in body["data"]}
+        fields = [{"manager": owner, "fieldsV1": {"f:data": keys}} for owner, keys in owned.items() if keys]
+        metadata = {**stored["metadata"], "managedFields": fields}
+        return self._store(path, {**stored, "metadata": metadata, "data": kept | body["data"]})
+
+
+def _set_source_value(kube: CrashingKube, name: str, rng: random.Random) -> str:
+    """Give a source resource a new value and return the string that should be exported."""
+    text = hostile_strings.hostile_string(rng)
+    nested = f'{{"a":[{json.dumps(text, ensure_ascii=False)}],"b":1}}'
+    choices: list[tuple[object, str]] = [(text, text), ("", ""), (False, "false"), ({"b": 1, "a": [text]}, nested)]
+    value, expected = rng.choice(choices)
+    status = {"conditions": [READY], "showOutput": {"comment": value}}
+    kube.put(SOURCES, name, "n", metadata={"generation": 1}, status=status)
+    return expected
+
+
+@pytest.mark.parametrize("kind", TARGETS)
+@pytest.mark.parametrize("foreign", [{}, {"a": "dGhlaXJz"}], ids=["made for them", "with another's key"])
+async def test_target_contains_exactly_exported_and_foreign_keys(kind: str, foreign: dict[str, str]) -> None:
+    rng = random.Random(f"{kind}{foreign}")  # noqa: S311  # not for cryptography
+    kube = ServerSideApplyApi(CrashPoint(0, done=False))
+    reconcile = FieldExportReconciler(
+        replace(build_dependencies(kube, MemorySnowflake(kube.crash_point), lambda: 0.0, []), field_exports=True)
+    )
+    if foreign:
+        kube.put(TARGETS[kind], "target", "n", data=dict(foreign))
+    exported: dict[str, str] = {}
+    steps = [(rng.choice("abc"), rng.random() < 0.4) for _ in range(60)] + [(name, True) for name in "abc"]
+    for name, delete in steps:
+        if not delete:
+            if name not in exported:
+                source = {"resource": {"kind": SOURCES.kind, "name": name}, "path": ".status.showOutput.comment"}
+                spec = {"from": source, "to": {"kind": kind, "name": "target", "key": name}}
+                kube.put(EXPORTS, name, "n", metadata={"generation": 1}, spec=spec)
+            text = _set_source_value(kube, name, rng)
+            exported[name] = base64.b64encode(text.encode()).decode() if kind == "Secret" else text
+        elif exported.pop(name, None) is not None:
+            kube.objects[EXPORTS.plural, "n", name]["metadata"]["deletionTimestamp"] = START_TIME.isoformat()
+        await reconcile(Key(EXPORTS.kind, "n", name), 0.0)
+        settled = dict(kube.objects)
+        assert settled.get((TARGETS[kind].plural, "n", "target"), {}).get("data") == (exported | foreign or None)
+        await reconcile(Key(EXPORTS.kind, "n", name), 0.0)
+        assert kube.objects == settled, "a second pass writes"
+    assert {each["kind"] for each in kube.objects.values()} <= {SOURCES.kind, kind}, "an export or a claim stays"

@@ -1,0 +1,72 @@
+"""Tests for the gauges that count resources by condition."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from freehold.kube.objects import Object
+from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.common.metrics import ResourceMetrics
+
+
+def resource(status: str = "", reason: str = "") -> Object:
+    conditions = [{"type": "Synced", "status": "True", "reason": "ReconcileSuccess"}]
+    if status:
+        conditions.append({"type": "Ready", "status": status, "reason": reason})
+    return Object({"kind": "Warehouse", "metadata": {"name": "w"}, "status": {"conditions": conditions}})
+
+
+def series() -> Iterator[tuple[str, str, float]]:
+    for family in REGISTRY.collect():
+        if family.name == "freehold_resources":
+            yield from ((each.labels["ready"], each.labels["reason"], each.value) for each in family.samples)
+
+
+def test_resource_is_counted_by_ready_condition_until_deleted() -> None:
+    metrics, new, failed, ready = (
+        ResourceMetrics(),
+        resource(),
+        resource("False", "TerminalError"),
+        resource("True", "Available"),
+    )
+
+    metrics.on_change(None, new)
+    metrics.on_change(None, new)
+    assert list(series()) == [("", "", 2)]
+    metrics.on_change(new, failed)
+    metrics.on_change(new, ready)
+    assert sorted(series()) == [("False", "TerminalError", 1), ("True", "Available", 1)]
+    metrics.on_change(failed, None)
+    assert list(series()) == [("True", "Available", 1)]
+
+
+def test_unknown_reason_creates_no_series() -> None:
+    ResourceMetrics().on_change(None, resource("False", "WrittenByAStranger"))
+
+    assert list(series()) == [("", "", 1)]
+
+
+def test_postgres_reasons_are_counted() -> None:
+    ResourceMetrics().on_change(
+        None, Object({"kind": "PostgresCluster", "metadata": {}, "status": resource("False", "CNPGDiskFull").status})
+    )
+
+    assert list(series()) == [("False", "CNPGDiskFull", 1)]
+
+
+def test_resources_of_another_installation_are_not_counted() -> None:
+    ResourceMetrics(lambda _: False).on_change(None, resource())
+
+    assert list(series()) == []
+
+
+def test_drift_is_counted_while_it_lasts() -> None:
+    condition = {"type": "DriftDetected", "status": "True", "reason": "DriftDetected"}
+    metrics, drifted = (
+        ResourceMetrics(),
+        Object({"kind": "Warehouse", "metadata": {}, "status": {"conditions": [condition]}}),
+    )
+
+    for before, after, count in (None, drifted, 1), (drifted, resource(), None):
+        metrics.on_change(before, after)
+        assert REGISTRY.get_sample_value("freehold_drifted_resources", {"kind": "Warehouse"}) == count

@@ -1,0 +1,61 @@
+"""Cluster classes and the clusters that use them."""
+
+from freehold.postgres.api.children import POOLERS
+from freehold.postgres.api.common import CLUSTER_CLASSES
+from tests.harness.fakes.cnpg.world import CLASS, PostgresWorld
+from tests.harness.gitops_health import kstatus
+
+
+async def test_class_reports_valid_and_counts_clusters(running: PostgresWorld) -> None:
+    running.declare("billing")
+    await running.run(0)
+    status = running.get(CLUSTER_CLASSES, CLASS).status
+    assert (status["phase"], status["clusters"]) == ("Valid", 2)
+    running.delete()
+    await running.run(0)
+    assert running.get(CLUSTER_CLASSES, CLASS).status["clusters"] == 1
+
+
+async def test_invalid_pooler_invalidates_class_and_clusters_recover_after_fix(world: PostgresWorld) -> None:
+    world.declare_class(connectionPooler={"config": {"listen_port": "1"}})
+    world.declare(connectionPooler={"enabled": True})
+    await world.run()
+    assert world.get(CLUSTER_CLASSES, CLASS).status["phase"] == "Invalid"
+    assert "listen_port" in world.condition("Ready")
+    assert not world.api.all(POOLERS)
+    world.declare_class(connectionPooler={"config": None})
+    await world.run()
+    assert world.ready()
+
+
+async def test_class_deletion_waits_for_last_cluster(running: PostgresWorld) -> None:
+    running.delete(CLUSTER_CLASSES, CLASS)
+    running.declare(instances=3)
+    await running.run()
+    assert "dbs/orders" in running.condition("Ready", CLUSTER_CLASSES, CLASS)
+    assert running.ready()
+    running.delete()
+    await running.run(0)
+    assert not running.find(CLUSTER_CLASSES, CLASS)
+
+
+async def test_cluster_waits_for_missing_class() -> None:
+    world = PostgresWorld()
+    world.declare()
+    await world.run()
+    assert "ClusterClassNotFound" in world.condition("Ready")
+    world.declare_class()
+    await world.run()
+    assert world.ready()
+
+
+async def test_kstatus_is_failed_while_user_action_is_required() -> None:
+    world = PostgresWorld()
+    world.declare()
+    await world.run()
+    assert kstatus(world.get().raw) == "Failed"
+    world.declare_class()
+    await world.run(1)
+    assert kstatus(world.get().raw) == "InProgress"
+    await world.run()
+    assert kstatus(world.get().raw) == "Current"

@@ -1,0 +1,209 @@
+"""Cluster status while CloudNativePG is applying changes, failing or unavailable."""
+
+from collections.abc import Callable, Mapping
+
+import pytest
+
+from freehold.kube.errors import Conflict, Unavailable
+from freehold.kube.objects import CONFIG_MAPS
+from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
+from freehold.postgres.api.common import CLUSTERS
+from freehold.postgres.cnpg import operations
+from freehold.postgres.cnpg.phases import HEALTHY_PHASE, PHASE_MAPPINGS
+from tests.harness.fakes.cnpg.api_server import parameters
+from tests.harness.fakes.cnpg.world import CLUSTER, RESYNC, PostgresWorld
+from tests.unit.controllers.postgres.scenarios.clusters import CHILDREN, annotate, declare_full_cluster, phases, uids
+
+
+async def test_cluster_goes_from_pending_to_provisioning_to_ready_without_warnings(world: PostgresWorld) -> None:
+    declare_full_cluster(world)
+    await world.run()
+    assert phases(world) == ["Pending", "Provisioning", "Ready"]
+    assert world.warnings == []
+    assert world.get().status["provisionerRef"]["uid"] == world.get(CNPG_CLUSTERS).uid
+
+
+async def test_read_only_endpoint_targets_standbys_and_ignores_cnpg_read_service(running: PostgresWorld) -> None:
+    assert running.get(CNPG_CLUSTERS).status["readService"] == "orders-r"
+    endpoints = running.get(CONFIG_MAPS, "orders-configmap").raw["data"]
+    assert endpoints["CLUSTER_RO_ENDPOINT"] == "orders-ro.dbs.svc.cluster.local"
+
+
+CHANGES: Mapping[str, Callable[[PostgresWorld], None]] = {
+    "a parameter": lambda world: world.declare(postgresqlConfig={"work_mem": "8MB"}),
+    "a server more": lambda world: world.declare(instances=3),
+    "a minor version": lambda world: world.declare(postgresVersion="18.2"),
+    "larger volumes": lambda world: world.declare(storage="60Gi"),
+    "a restart": lambda world: annotate(world, {operations.RESTART_ANNOTATION: "now"}),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES)
+async def test_stale_healthy_phase_is_not_ready_even_after_restart(running: PostgresWorld, change: str) -> None:
+    CHANGES[change](running)
+    await running.run(1)
+    running.start()
+    await running.run(1)
+    assert running.get(CNPG_CLUSTERS).status["phase"] == HEALTHY_PHASE
+    assert not running.ready()
+    assert running.condition("Available").startswith("True")
+    await running.run()
+    assert running.ready()
+    assert "Ready" not in phases(running)[1:-1]
+
+
+async def test_generation_is_observed_immediately_and_converged_when_applied(running: PostgresWorld) -> None:
+    running.declare(instances=3)
+    for seconds, converged in ((0, 1), (30, 2)):
+        await running.run(seconds)
+        status = running.get().status
+        assert (status["observedGeneration"], status["convergedGeneration"]) == (2, converged)
+
+
+async def test_change_without_cnpg_phase_becomes_ready_without_resync(running: PostgresWorld) -> None:
+    running.declare(monitoring={"postgresqlMetrics": True})
+    await running.run(15)
+    assert phases(running) == ["Ready", "Provisioning", "Ready"]
+
+
+async def test_cluster_is_not_ready_until_cnpg_applies_image(running: PostgresWorld) -> None:
+    running.cnpg.frozen = True
+    running.declare(postgresVersion="18.2")
+    await running.run(RESYNC)
+    assert "still have the image" in running.condition("Ready")
+
+
+async def test_role_change_keeps_cluster_ready(running: PostgresWorld) -> None:
+    running.edit(CNPG_CLUSTERS, spec={"managed": {"roles": [{"name": "auditor"}]}})
+    await running.run()
+    assert set(phases(running)) <= {"Ready"}
+
+
+async def test_failover_produces_warning_and_is_not_reported_as_provisioning(running: PostgresWorld) -> None:
+    running.cnpg.crash_instance(running.get(CNPG_CLUSTERS), "orders-1")
+    await running.run(1)
+    assert running.condition("Available").startswith("False CNPGFailingOver")
+    await running.run()
+    assert phases(running) == ["Configuring", "Ready"]
+    assert running.warnings == ["CNPGFailingOver", "CNPGClusterRecovery"]
+    assert running.get().status["currentPrimary"] == "orders-2"
+
+
+async def test_only_healthy_phase_is_ready_and_every_phase_can_recover(running: PostgresWorld) -> None:
+    for phase in sorted({*PHASE_MAPPINGS, "Dreaming"} - {HEALTHY_PHASE}):
+        running.cnpg.phase = phase
+        await running.run(1)
+        assert not running.ready()
+        assert phase in running.condition("Ready")
+        running.cnpg.phase = None
+        await running.run(1)
+        assert running.ready()
+
+
+@pytest.mark.parametrize(
+    ("cnpg_phase", "phase", "reason"),
+    [
+        ("Invalid cluster definition", "Failed", "CNPGInvalidDefinition"),
+        ("Not enough disk space", "Failed", "CNPGDiskFull"),
+        ("Instance Status Extraction Error: HTTP communication issue", "Configuring", "CNPGInstanceUnreachable"),
+    ],
+)
+async def test_failure_produces_one_warning_and_is_not_reported_as_provisioning(
+    running: PostgresWorld, cnpg_phase: str, phase: str, reason: str
+) -> None:
+    running.cnpg.phase = cnpg_phase
+    await running.run(2 * RESYNC)
+    assert (phases(running), running.warnings) == ([phase], [reason])
+
+
+async def test_transient_api_errors_change_no_status_and_record_no_events(running: PostgresWorld) -> None:
+    original_hook = running.api.before_request
+
+    def overloaded(verb: str, plural: str, name: str) -> None:
+        if plural == CNPG_CLUSTERS.plural:
+            raise Unavailable(503, "ServiceUnavailable", "etcd has no leader")
+        original_hook(verb, plural, name)
+
+    running.api.before_request = overloaded
+    await running.run(RESYNC + 30)
+    assert (running.api.writes, running.events) == ([], [])
+
+
+async def test_change_made_during_api_outage_is_applied_afterward(running: PostgresWorld) -> None:
+    running.api.outage = Unavailable(0, "", "connection refused")
+    running.declare(instances=3)
+    await running.run(20)
+    running.api.outage = None
+    await running.run()
+    assert (running.get().status["readyInstances"], running.warnings) == (3, [])
+
+
+async def test_status_change_is_one_write_and_one_event_even_after_conflict(running: PostgresWorld) -> None:
+    running.cnpg.phase = "Not enough disk space"
+    running.api.fail(0, Conflict(409, "Conflict", "it has been modified"))
+    await running.run()
+    assert running.api.writes == [("apply", CLUSTERS.plural, CLUSTER)]
+    assert running.warnings == ["CNPGDiskFull"]
+
+
+@pytest.mark.parametrize("change", CHANGES)
+async def test_change_waits_and_reports_reason_while_cnpg_is_down(running: PostgresWorld, change: str) -> None:
+    running.cnpg.frozen = running.cnpg.webhook_down = True
+    CHANGES[change](running)
+    await running.run(100)
+    assert running.condition("Ready").startswith("False NotAnswered")
+    assert running.condition("Available").startswith("True")
+    running.cnpg.frozen = running.cnpg.webhook_down = False
+    await running.run(100)
+    assert running.ready()
+
+
+async def test_cnpg_can_be_installed_after_cluster_is_created(world: PostgresWorld) -> None:
+    world.uninstall(CNPG_CLUSTERS)
+    world.declare()
+    await world.run()
+    assert "install CloudNativePG" in world.condition("Ready")
+    world.install(CNPG_CLUSTERS)
+    await world.run()
+    assert world.ready()
+
+
+async def test_hibernation_and_resume_converge_only_after_instances_change(running: PostgresWorld) -> None:
+    for hibernated, phase in ((True, "Hibernated"), (False, "Ready")):
+        running.declare(hibernated=hibernated)
+        await running.run(14)
+        assert running.condition("Converged").startswith("False")
+        await running.run()
+        assert running.condition("Converged").startswith("True")
+        assert (running.get().status["phase"], running.ready()) == (phase, not hibernated)
+
+
+async def test_poolers_are_ready_once_certificate_includes_their_names(running: PostgresWorld) -> None:
+    declare_full_cluster(running)
+    await running.run(14)
+    assert "PoolerSANsPending" in running.condition("PoolerReady")
+    await running.run()
+    assert running.ready()
+
+
+async def test_failed_pooler_reason_is_reported(full_cluster: PostgresWorld) -> None:
+    full_cluster.edit(POOLERS, "orders-pooler-rw", status={"phase": "failed", "phaseReason": "no such image"})
+    await full_cluster.run(0)
+    assert "orders-pooler-rw: no such image" in full_cluster.condition("Ready")
+
+
+async def test_held_major_upgrade_does_not_block_other_changes(world: PostgresWorld) -> None:
+    world.declare_class({"postgresVersion": "17"})
+    world.declare()
+    await world.run()
+    declare_full_cluster(world, postgresVersion="18")
+    await world.run()
+    status = world.get().status
+    assert "MajorUpgradeConfigRequired" in world.condition("Converged")
+    assert (status["currentPgVersion"], status["readyInstances"], set(uids(world))) == ("17", 2, set(CHILDREN))
+    assert parameters(world.get(CNPG_CLUSTERS).raw)["work_mem"] == "8MB"
+    assert [each["phase"] for each in status["postgresMajorUpgradeStatus"]] == ["Held"]
+    world.declare(postgresMajorUpgradeConfig={"allow": True})
+    await world.run()
+    assert world.ready()
+    assert [each["phase"] for each in world.get().status["postgresMajorUpgradeStatus"]] == ["Completed"]

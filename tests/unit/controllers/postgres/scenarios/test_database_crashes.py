@@ -1,0 +1,88 @@
+"""A crash at any write or SQL statement of a database reconcile does not change the final state."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+import pytest
+
+from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.postgres.cnpg.secrets import ROTATE_ANNOTATION
+from tests.harness.fakes.cnpg.instance import Database, Role
+from tests.harness.fakes.cnpg.world import ControllerKilled, PostgresWorld
+from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
+
+
+async def created(app: Application) -> None:
+    app.declare()
+
+
+async def adopted(app: Application) -> None:
+    app.world.instance().databases["kv"] = Database(1, "postgres")
+    app.world.instance().roles["kv_rw"] = Role(2)
+    app.world.declare(allowedAdoptions=[{"namespace": "team", "databases": ["kv"], "roles": ["kv_rw"]}])
+    app.declare(adoptionPolicy="adopt")
+
+
+async def changed(app: Application) -> None:
+    await app.provision(readOnlyRole=True)
+    app.annotate(ROTATE_ANNOTATION, "1")
+    app.declare(adminRoleName="kv_boss")
+
+
+async def unlisted(app: Application) -> None:
+    await app.provision("kv", "shop")
+    app.declare("shop")
+
+
+async def deleted(app: Application) -> None:
+    await app.provision()
+    app.delete()
+
+
+async def retained(app: Application) -> None:
+    await adopted(app)
+    await app.world.run(SETTLE_SECONDS)
+    app.delete()
+
+
+async def transferred(app: Application) -> None:
+    await app.provision()
+    app.annotate(TRANSFER_ANNOTATION, "team/heir")
+    app.delete()
+    app.name = "heir"
+    app.declare()
+
+
+async def restored(app: Application) -> None:
+    app.world.instance().roles["kv_rw"] = Role(1, password="known")
+    app.world.declare("copy", bootstrapFrom={"cluster": {"name": "orders"}})
+    app.cluster = "copy"
+
+
+Scenario = Callable[[Application], Awaitable[None]]
+
+
+async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, object]:
+    """Run a scenario and return its write count and final state. CloudNativePG keeps running during the crash."""
+    world = PostgresWorld()
+    world.declare_class()
+    world.declare(allowedNamespaces=["team"])
+    await world.run(6)
+    app = Application(world, namespace="team")
+    await scenario(app)
+    world.clear_history()
+    if crash_at is not None:
+        world.api.fail(crash_at, ControllerKilled())
+    await world.run(10)
+    logins = {name: each.login for name, each in world.instance(app.cluster).roles.items()}
+    drops = [each for each in world.api.writes if "DROP DATABASE" in each[2]]
+    return len(world.api.writes), (app.resource and app.condition(), app.can_log_in(), app.footprint(), logins, drops)
+
+
+@pytest.mark.parametrize("scenario", [created, adopted, changed, unlisted, deleted, retained, transferred, restored])
+async def test_crash_between_any_two_writes_does_not_change_final_state(scenario: Scenario) -> None:
+    writes, expected = await _run_scenario(scenario, None)
+    assert writes
+    for crash_at in range(writes):
+        assert (await _run_scenario(scenario, crash_at))[1] == expected, f"died before write {crash_at}"

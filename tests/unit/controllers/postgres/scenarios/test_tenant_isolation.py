@@ -1,0 +1,147 @@
+"""Tenants and unauthorized namespaces cannot affect other tenants of a cluster."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+
+import pytest
+
+from freehold.claims.rules import GRACE_PERIOD
+from freehold.postgres.api.common import DATABASES
+from freehold_controllers.common.finalizers import FINALIZER
+from tests.harness.fakes.cnpg.instance import Database, Role
+from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
+
+
+async def test_privileged_role_blocks_whole_adoption(running: PostgresWorld) -> None:
+    instance, app = running.instance(), Application(running)
+    instance.roles["dba"] = Role(1, password="theirs", privileged=True)
+    instance.databases["kv"] = Database(2, "postgres")
+    before = deepcopy((instance.databases, instance.roles))
+    app.declare(rwRoleName="dba", adoptionPolicy="adopt", deletionPolicy="Delete")
+    await running.run(SETTLE_SECONDS)
+    assert app.condition().startswith("False PrivilegedRole")
+    await app.delete_and_wait()
+    assert (instance.databases, instance.roles) == before
+
+
+async def test_session_in_template1_does_not_block_database_creation(running: PostgresWorld) -> None:
+    running.instance().databases["template1"] = Database(1, "postgres", {"neighbour"}, template=True)
+    await Application(running).provision()
+
+
+async def test_sessions_opened_before_public_connect_is_revoked_are_terminated(running: PostgresWorld) -> None:
+    app = Application(running)
+    app.declare()
+    await running.run(1)
+    running.cnpg.tick()
+    database = running.instance().databases["kv"]
+    assert database.admits("neighbour")
+    database.sessions = {"neighbour", "kv_rw"}
+    await running.run(SETTLE_SECONDS)
+    assert (app.ready, database.sessions) == (True, {"kv_rw"})
+
+
+async def test_disabled_role_loses_its_sessions(app: Application) -> None:
+    await app.provision(readOnlyRole=True)
+    database = app.world.instance().databases["kv"]
+    database.sessions = {"kv_ro", "kv_rw"}
+    await app.provision()
+    assert database.sessions == {"kv_rw"}
+
+
+async def test_cluster_deletion_is_blocked_by_real_tenants_but_not_forged_finalizer(running: PostgresWorld) -> None:
+    former, forger = Application(running, namespace="former"), Application(running, namespace="never")
+    running.declare(allowedNamespaces=["former"])
+    await former.provision()
+    forger.declare("other")
+    running.edit(DATABASES, forger.name, forger.namespace, metadata={"finalizers": [FINALIZER]})
+    running.declare(allowedNamespaces=None)
+    running.delete()
+    await running.run(SETTLE_SECONDS)
+    assert running.condition("Ready").endswith("go first: former/app")
+    await former.delete_and_wait()
+    assert running.find() is None
+
+
+async def test_extension_is_installed_when_allowed_and_kept_when_disallowed(
+    app: Application,
+) -> None:
+    world, installed = app.world, app.world.instance().databases["kv"].extensions
+    app.declare(extensions=["dblink"])
+    for allowed, reason, expected in (
+        (None, "False ExtensionNotAllowed", set()),
+        (["dblink"], "True", {"dblink"}),
+        (None, "False ExtensionNotAllowed", {"dblink"}),
+    ):
+        world.declare(allowedExtensions=allowed)
+        await world.run(SETTLE_SECONDS)
+        assert installed == expected
+        assert app.condition().startswith(reason)
+    await app.provision()
+    assert not installed
+
+
+@pytest.mark.parametrize("database", ["kv", "bait"], ids=["database", "its-owner-alone"])
+async def test_other_namespace_adopts_only_objects_in_allowed_adoptions(app: Application, database: str) -> None:
+    world, guest = app.world, Application(app.world, namespace="guest")
+    await app.provision(deletionPolicy="Retain")
+    await app.delete_and_wait()
+    world.api.advance(GRACE_PERIOD)
+    full_consent = {"namespace": "guest", "databases": ["kv"], "roles": ["kv_admin", "kv_rw"]}
+    guest.declare(database, adminRoleName="kv_admin", adoptionPolicy="adopt")
+    for consent in (None, [{**full_consent, "namespace": "other"}], [{**full_consent, "roles": ["kv_rw"]}]):
+        world.declare(allowedNamespaces=["*"], allowedAdoptions=consent)
+        await world.run(SETTLE_SECONDS)
+        assert guest.condition().startswith("False AdoptionNotAllowed")
+        assert app.can_log_in("admin")
+        assert not [each for each in guest.footprint() if each.endswith("adopted")]
+    world.declare(allowedAdoptions=[full_consent])
+    await world.run(SETTLE_SECONDS)
+    assert guest.can_log_in("admin", database)
+
+
+async def test_other_namespace_reclaims_own_retained_database_without_consent(running: PostgresWorld) -> None:
+    running.declare(allowedNamespaces=["guest"])
+    guest = Application(running, namespace="guest")
+    await guest.provision(deletionPolicy="Retain")
+    await guest.delete_and_wait()
+    await guest.provision(adoptionPolicy="adopt")
+
+
+@pytest.mark.parametrize("guest_state", ["waiting", "paused", "shut out", "gone"])
+async def test_pending_copy_is_canceled_when_source_stops_being_template(app: Application, guest_state: str) -> None:
+    world, guest = app.world, Application(app.world, namespace="guest")
+    world.declare(allowedNamespaces=["guest"])
+    await app.provision(isTemplate=True)
+    world.instance().databases["kv"].sessions = {"kv_rw"}
+    guest.declare("copy", template="kv")
+    await world.run(SETTLE_SECONDS)
+    assert guest.condition().startswith("False DatabaseReconcileFailed")
+    if guest_state == "paused":
+        world.apply(DATABASES, guest.name, guest.namespace, paused=True)
+    elif guest_state == "shut out":
+        world.declare(allowedNamespaces=None)
+    elif guest_state == "gone":
+        world.edit(DATABASES, guest.name, guest.namespace, metadata={"finalizers": []})
+        guest.delete()
+    await app.provision(isTemplate=False)
+    world.instance().databases["kv"].sessions.clear()
+    await world.run(40)
+    assert "copy" not in world.instance().databases
+
+
+async def test_resource_can_copy_own_database_that_is_not_a_template(app: Application) -> None:
+    app.world.apply(DATABASES, app.name, databases=[{"name": "kv"}, {"name": "copy", "template": "kv"}])
+    await app.world.run(SETTLE_SECONDS)
+    assert app.can_log_in(database="copy")
+
+
+@pytest.mark.parametrize(("declared", "forged"), [("Retain", "Delete"), ("Delete", "Retain")])
+async def test_forged_status_does_not_override_deletion_policy(app: Application, declared: str, forged: str) -> None:
+    await app.provision(deletionPolicy=declared)
+    (entry,) = app.world.get(DATABASES, app.name).status["databases"]
+    app.world.edit(DATABASES, app.name, status={"databases": [{**entry, "deletionPolicy": forged}]})
+    await app.provision("shop")
+    assert ("kv" in app.world.instance().databases) is (declared == "Retain")

@@ -1,0 +1,147 @@
+"""Supervision of kopf: watches continue after it crashes or hangs."""
+
+import asyncio
+import ssl
+import threading
+from typing import Any
+
+import kopf
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
+from kopf._cogs.structs.references import Insights
+
+from freehold.kube.objects import Object
+from freehold.kube.transport import build_url
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.postgres import kopf_watches
+from freehold_controllers.postgres.kopf_watches import KopfWatcher, create_session
+from freehold_controllers.postgres.main import _crd_watch
+from freehold_controllers.postgres.watches import EventMapper
+from tests.harness.polling import until
+
+
+async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
+    loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
+
+    async def crashing(**_: Any) -> None:
+        loop.call_soon_threadsafe(starts.release)
+        raise RuntimeError("a watch has failed")
+
+    monkeypatch.setattr(kopf, "operator", crashing)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watcher.readiness_error() is None
+    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watcher.run(lambda _: None))
+        for _ in range(2):
+            await starts.acquire()
+        running.cancel()
+    assert watcher.readiness_error()
+
+
+async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    loop, starts, released = asyncio.get_running_loop(), asyncio.Semaphore(0), threading.Event()
+
+    async def hanging(*, registry: kopf.OperatorRegistry, **_: Any) -> None:
+        loop.call_soon_threadsafe(starts.release)
+        handlers: Any = registry._activities.get_all_handlers()
+        await next(each.fn for each in handlers if each.activity == "cleanup")()
+        await asyncio.to_thread(released.wait, 30)
+
+    monkeypatch.setattr(kopf, "operator", hanging)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watcher.run(lambda _: None))
+        for _ in range(2):
+            await starts.acquire()
+        running.cancel()
+    released.set()
+    assert watcher.readiness_error()
+
+
+@pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
+async def test_liveness_fails_until_kopf_keeps_running(monkeypatch: pytest.MonkeyPatch, stuck: bool) -> None:
+    recovered = threading.Event()
+
+    async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
+        if not recovered.wait(None if stuck else 0):
+            raise RuntimeError("a watch has failed")
+        await asyncio.to_thread(stop_flag.wait)
+
+    monkeypatch.setattr(kopf, "operator", operator)
+    monkeypatch.setattr(kopf_watches, "_STABLE_SECONDS", 0.05)
+    monkeypatch.setattr(kopf_watches, "_LIVENESS_TIMEOUT_SECONDS", 0.2)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watcher.liveness_error() is None
+    async with asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watcher.run(lambda _: None))
+        await until(watcher.liveness_error, "liveness to fail")
+        recovered.set()
+        await until(lambda: not watcher.liveness_error(), "liveness to hold again")
+        running.cancel()
+
+
+async def test_no_type_counts_as_missed_before_first_discovery_ends(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kopf_watches, "_DISCOVERY_GRACE_SECONDS", 0)
+    watcher, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
+    watcher.set_served(CNPG_CLUSTERS, served=True)
+    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type(insights))
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert not missed_type_check.done()
+    insights.ready_resources.set()
+    await asyncio.wait_for(missed_type_check, 30)
+
+
+@pytest.mark.parametrize(("version", "served", "expected"), [("v1", True, 1), ("v1", False, 0), ("v2", True, 0)])
+def test_kopf_is_not_expected_to_find_crd_that_does_not_serve_our_version(
+    version: str, served: bool, expected: int
+) -> None:
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    watch = _crd_watch(CNPG_CLUSTERS, DependencyTracker(), watcher)
+    status = {"conditions": [{"type": "Established", "status": "True"}]}
+    watch.map_change(
+        None, watch.transform(Object({"spec": {"versions": [{"name": version, "served": served}]}, "status": status}))
+    )
+    assert len(watcher._served) == expected
+
+
+async def test_api_server_is_verified_without_strict_x509_checks(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    strict = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    strict.verify_flags |= ssl.VERIFY_X509_STRICT  # Default since Python 3.13.
+    monkeypatch.setattr(ssl, "create_default_context", lambda **_: strict)
+    monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server="https://api", token="ours"))
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+    connection = await create_session(lambda *_: None, ())
+    assert connection is not None
+    async with connection.aiohttp_session as session:
+        assert (connection.server, session.headers["Authorization"]) == ("https://api", "Bearer ours")
+        assert vars(session.connector)["_ssl"] is strict
+    assert not strict.verify_flags & ssl.VERIFY_X509_STRICT
+    assert (strict.verify_mode, strict.check_hostname) == (ssl.CERT_REQUIRED, True)
+
+
+@pytest.mark.parametrize(("status", "counted"), [(403, 1), (410, 0), (200, 0)], ids=["refused", "expired", "served"])
+async def test_failed_kopf_watches_are_counted(monkeypatch: pytest.MonkeyPatch, status: int, counted: int) -> None:
+    def failures() -> float:
+        labels = {"resource": CNPG_CLUSTERS.plural, "status": str(status)}
+        return REGISTRY.get_sample_value("freehold_watch_failures_total", labels) or 0
+
+    async def respond(_: web.BaseRequest) -> web.Response:
+        return web.Response(status=status)
+
+    before = failures()
+    async with RawTestServer(respond) as server:
+        monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
+        monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+        connection = await create_session(lambda *_: None, ())
+        assert connection is not None
+        async with connection.aiohttp_session as session:
+            await session.get(server.make_url(build_url(CNPG_CLUSTERS, None)), params={"watch": "true"})
+    assert failures() - before == counted

@@ -1,0 +1,71 @@
+"""Tests that a replica reconciles and tracks a key only while it owns the key's shard."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from functools import partial
+
+import pytest
+
+from freehold.base import context
+from freehold.base.backoff import Backoff
+from freehold.kube.objects import Key
+from freehold_controllers.runtime.fair_queue import FairQueue, Priority, WorkerLimits
+from freehold_controllers.runtime.settings import ManagerSettings
+from freehold_controllers.runtime.sharding.partitions import OwnedShards
+from freehold_controllers.runtime.worker import Dispatcher, KeyHooks, Result, default_shard, run_workers
+from freehold_controllers.runtime.workqueue import WorkQueue
+from tests.harness.fakes.scripted_api import until
+
+A, B = (Key("PostgresCluster", "team", name) for name in "ab")
+SETTINGS = ManagerSettings("freehold-postgres", "freehold", "pod")
+
+
+class DispatchEnv:
+    """The queue, shards and dispatcher of one replica."""
+
+    def __init__(self) -> None:
+        self.reconciles: list[tuple[Key, int | None]] = []
+        self.forgotten: set[Key] = set()
+        self.queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits()))
+        self._shards = OwnedShards(lambda: None)
+        keys = KeyHooks(unwatched=lambda: (A, B), forget=self.forgotten.add)
+        self.dispatch = Dispatcher(SETTINGS, keys, self.queue, self._shards, {})
+
+    def hold(self, epochs: dict[Key, int]) -> None:
+        held = {default_shard(key): epoch for key, epoch in epochs.items()}
+        self._shards.update(held, frozenset(held))
+
+    async def reconcile(self, key: Key, _not_before: float) -> Result:
+        self.reconciles.append((key, token.epoch if (token := context.current_fencing_token()) else None))
+        return Result()
+
+
+@pytest.fixture
+async def env() -> AsyncIterator[DispatchEnv]:
+    dispatch_env = DispatchEnv()
+    working = asyncio.create_task(
+        run_workers(
+            dispatch_env.queue, partial(dispatch_env.dispatch.reconcile, dispatch_env.reconcile), SETTINGS.resync
+        )
+    )
+    yield dispatch_env
+    dispatch_env.queue.close()
+    await working
+
+
+async def test_acquiring_shard_enqueues_only_its_keys(env: DispatchEnv) -> None:
+    env.dispatch.enqueue([(B, Priority.CHANGE)])
+    env.hold({A: 1})
+    await until(lambda: bool(env.reconciles))
+    env.hold({A: 1, B: 2})
+    await until(lambda: len(env.reconciles) > 1)
+    assert env.reconciles == [(A, 1), (B, 2)]
+
+
+async def test_queued_key_is_forgotten_when_its_shard_is_lost(env: DispatchEnv) -> None:
+    env.hold({A: 1})
+    env.hold({B: 2})
+    await until(lambda: bool(env.reconciles))
+    assert (env.reconciles, env.forgotten) == ([(B, 2)], {A})

@@ -1,0 +1,108 @@
+"""Tests for the ProviderConfig reconciler: login failures, events and ReadOnly mode."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import (
+    AccountChanged,
+    CredentialsRefused,
+    LoginNotAttempted,
+    OutcomeUnknown,
+    RoleNotGranted,
+    SnowflakeError,
+    TlsFailed,
+    Unreachable,
+)
+from freehold.snowflake.provider.config import CONFIRMED_UNTIL, PROVIDER_CONFIG
+from freehold_controllers.common import finalizers
+from tests.harness.fakes.provider_config import KEY, ProviderConfigEnv
+
+READY, HEALTHY = {"Ready": ("True", "Available")}, {"Ready": ("True", "Available"), "Synced": ("True", "Available")}
+
+
+@pytest.fixture
+async def env() -> ProviderConfigEnv:
+    env = ProviderConfigEnv()
+    assert await env.reconcile() == HEALTHY
+    return env
+
+
+@pytest.mark.parametrize(
+    "failure",
+    [
+        Unreachable("503", error_class=ErrorClass.TRANSIENT),
+        TlsFailed("cut", error_class=ErrorClass.TRANSIENT),
+        LoginNotAttempted("others are at it", error_class=ErrorClass.TRANSIENT),
+        OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT),
+        SnowflakeError("too many", number=390701),
+    ],
+)
+async def test_transient_login_failure_keeps_provider_ready(env: ProviderConfigEnv, failure: SnowflakeError) -> None:
+    account = env.config.status["account"]
+    assert await env.reconcile(failure) == {**READY, "Synced": ("False", "PingFailed")}
+    conditions = len(env.events)
+    assert env.events[-1][0] == "PingFailed"
+    await env.reconcile(failure)
+    assert len(env.events) == conditions
+    assert await env.reconcile() == HEALTHY
+    assert env.config.status["account"] == account
+    assert len(env.events) == conditions
+
+
+@pytest.mark.parametrize(
+    ("failure", "reason"),
+    [
+        (CredentialsRefused("no", number=390100), "CredentialsError"),
+        (RoleNotGranted("no", number=3013), "InvalidConfig"),
+        (AccountChanged("elsewhere"), "AccountChanged"),
+    ],
+)
+async def test_permanent_login_failure_makes_provider_not_ready(
+    env: ProviderConfigEnv, failure: SnowflakeError, reason: str
+) -> None:
+    conditions = await env.reconcile(failure)
+    assert (conditions["Ready"], conditions["Synced"]) == (("False", reason), ("False", reason))
+
+
+@pytest.mark.parametrize("change", [ProviderConfigEnv.change_spec, ProviderConfigEnv.change_secret])
+async def test_changed_spec_or_secret_is_not_ready_until_verified(env: ProviderConfigEnv, change: Any) -> None:
+    change(env)
+    conditions = await env.reconcile(Unreachable("503", error_class=ErrorClass.TRANSIENT))
+    assert conditions == {"Ready": ("False", "PingFailed"), "Synced": ("False", "PingFailed")}
+
+
+async def test_conditions_with_same_reason_record_one_event() -> None:
+    env = ProviderConfigEnv()
+    await env.reconcile(CredentialsRefused("no", number=390100))
+    assert [reason for reason, _ in env.events] == ["CredentialsError"]
+
+
+@pytest.mark.parametrize("read_only", [True, False])
+async def test_finalizer_is_not_removed_in_read_only_mode(read_only: bool) -> None:
+    env = ProviderConfigEnv(read_only=read_only)
+    metadata = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
+    metadata |= {"deletionTimestamp": "2026-11-30T12:00:00Z", "finalizers": [finalizers.FINALIZER]}
+    if not read_only:
+        await env.reconciler(KEY, 0.0)
+        assert (PROVIDER_CONFIG.path.plural, "n", "default") not in env.kube.objects
+        return
+    assert await env.reconcile() == {"InUse": ("True", "InUse")}
+    assert env.config.finalizers == (finalizers.FINALIZER,)
+    assert "finalizers" not in env.kube.objects["secrets", "n", "s"]["metadata"]
+
+
+async def test_invalid_confirmation_records_one_event_per_value(env: ProviderConfigEnv) -> None:
+    def conditions() -> list[str]:
+        return [note for reason, note in env.events if reason == "ValidationFailed"]
+
+    metadata = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
+    for value, count in (("tomorrow", 1), ("tomorrow", 1), ("2026-12-01T08:00:00Z", 1), ("2026-12-01T08:00:00", 2)):
+        metadata["annotations"] = {CONFIRMED_UNTIL: value}
+        await env.reconcile()
+        assert len(conditions()) == count
+    assert conditions()[0].startswith(f"annotation {CONFIRMED_UNTIL} is 'tomorrow', which is no time")
+    assert conditions()[0].endswith("write it as 2006-01-02T15:04:05Z")

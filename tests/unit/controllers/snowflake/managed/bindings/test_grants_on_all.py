@@ -1,0 +1,175 @@
+"""Tests for grants on all objects of a type, which are granted, observed and revoked per object."""
+
+from __future__ import annotations
+
+import itertools
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Key
+from freehold.snowflake.observer import grants as expansion
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+KIND = "GrantPrivilegesToAccountRole"
+TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
+READS = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": {"all": TABLES}}
+READS_A = {**READS, "onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
+
+
+def grants(tables: str) -> list[str]:
+    return [f'GRANT SELECT ON TABLE "D"."S"."{each}" TO ROLE "READER"' for each in tables]
+
+
+def revokes(tables: str) -> list[str]:
+    return [each.replace("GRANT", "REVOKE").replace(" TO ", " FROM ") for each in grants(tables)]
+
+
+@pytest.fixture
+def rig() -> ReconcilerRig:
+    privileges = "GRANT CREATE DATABASE, CREATE ROLE, CREATE SHARE, RESOLVE ALL ON ACCOUNT TO ROLE R"
+    rig = ReconcilerRig(["CREATE ROLE R", "CREATE ROLE READER", privileges])
+    for each in ("DATABASE D", "SCHEMA D.S", "TABLE D.S.A (N INT)", "TABLE D.S.B (N INT)", "VIEW D.S.V AS SELECT 1 N"):
+        rig.sql(f"CREATE {each}", "R")
+    return rig
+
+
+@pytest.fixture
+async def granted(rig: ReconcilerRig) -> Key:
+    key = rig.apply(KIND, "all", READS)
+    assert sorted(await rig.reconcile(key)) == grants("AB")
+    return key
+
+
+async def test_resync_writes_nothing_and_deletion_revokes_all(rig: ReconcilerRig, granted: Key) -> None:
+    rig.kube.writes.clear()
+    assert (await rig.reconcile(granted), rig.kube.writes, rig.sync_error(granted)) == ([], [], "")
+    assert sorted(await rig.reconcile(rig.delete(granted))) == revokes("AB")
+    assert not rig.claims
+
+
+async def test_new_object_and_external_revoke_are_corrected(rig: ReconcilerRig, granted: Key) -> None:
+    rig.sql("CREATE TABLE D.S.C (N INT)", "R")
+    rig.sql(*revokes("A"))
+    assert sorted(await rig.reconcile(granted)) == grants("AC")
+
+
+async def test_claim_of_dropped_object_is_released(rig: ReconcilerRig, granted: Key) -> None:
+    before = len(rig.claims)
+    rig.sql("DROP TABLE D.S.A", "R")
+    assert (await rig.reconcile(granted), rig.sync_error(granted), len(rig.claims)) == ([], "", before - 1)
+
+
+@pytest.mark.parametrize(("policy", "owned"), [("fail-if-exists", "B"), ("adopt", "AB")])
+async def test_foreign_grant_is_accepted_and_revoked_only_if_adopted(
+    rig: ReconcilerRig, policy: str, owned: str
+) -> None:
+    rig.sql(*grants("A"))
+    key = rig.apply(KIND, "all", {**READS, "managementPolicies": {"adoptionPolicy": policy}})
+    assert (await rig.reconcile(key), rig.sync_error(key)) == (grants("B"), "")
+    assert sorted(await rig.reconcile(rig.delete(key))) == revokes(owned)
+
+
+async def test_foreign_grant_without_grant_option_is_reported(rig: ReconcilerRig) -> None:
+    rig.sql(*grants("A"))
+    key = rig.apply(KIND, "all", {**READS, "withGrantOption": True})
+    assert await rig.reconcile(key) == [f"{each} WITH GRANT OPTION" for each in grants("B")]
+    assert rig.sync_error(key).startswith('ResourceAlreadyExists: grant SELECT ON TABLE "D"."S"."A"')
+
+
+async def test_future_grant_on_replaced_object_is_not_owned(rig: ReconcilerRig, granted: Key) -> None:
+    rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
+    rig.sql("CREATE OR REPLACE TABLE D.S.A (N INT)", "R")
+    assert (await rig.reconcile(granted), rig.sync_error(granted)) == ([], "")
+    assert await rig.reconcile(rig.delete(granted)) == revokes("B")
+
+
+async def test_grant_claimed_by_another_resource_is_skipped_until_released(rig: ReconcilerRig) -> None:
+    single, key = rig.apply(KIND, "one", READS_A), rig.apply(KIND, "all", READS)
+    assert (await rig.reconcile(single, key), rig.sync_error(key)) == (grants("AB"), "")
+    assert await rig.reconcile(rig.delete(single), key) == [*revokes("A"), *grants("A")]
+
+
+@pytest.mark.usefixtures("granted")
+@pytest.mark.parametrize("spec", [READS, READS_A], ids=["all", "one"])
+async def test_later_resource_for_same_grants_conflicts(rig: ReconcilerRig, spec: dict[str, Any]) -> None:
+    key = rig.apply(KIND, "later", spec)
+    assert not await rig.reconcile(key)
+    assert rig.sync_error(key).startswith("ConflictDetected")
+
+
+async def test_claims_are_transferred_without_a_statement(rig: ReconcilerRig, granted: Key) -> None:
+    rig.stored(granted)["metadata"]["annotations"] = {"freehold.dev/hand-over-to": "n/heir"}
+    target = rig.apply(KIND, "heir", READS)
+    assert (await rig.reconcile(target, rig.delete(granted), target), rig.stored(granted)) == ([], {})
+    assert sorted(await rig.reconcile(rig.delete(target))) == revokes("AB")
+
+
+async def test_truncated_object_list_changes_nothing(
+    rig: ReconcilerRig, granted: Key, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(expansion, "SHOW_ROW_LIMIT", 3)
+    rig.sql("CREATE TABLE D.S.C (N INT)", "R")
+    assert not await rig.reconcile(granted)
+    assert "its limit" in rig.sync_error(granted)
+
+
+async def test_database_wide_grant_respects_allowed_schemas(rig: ReconcilerRig) -> None:
+    rig.apply_provider_config(allowedSchemas=["PUBLIC"])
+    on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "D"}}
+    key = rig.apply(KIND, "all", {**READS, "onSchemaObject": on})
+    assert not await rig.reconcile(key)
+    assert rig.sync_error(key).startswith("SchemaNotAllowed")
+
+
+async def test_function_overloads_are_granted_by_signature(rig: ReconcilerRig) -> None:
+    rig.sql('CREATE SCHEMA D."s 2"', "R")
+    for argument in ("INT", "TEXT"):
+        rig.sql(f"""CREATE FUNCTION D."s 2".F(A {argument}) RETURNS INT AS '1'""", "R")
+    on = {"all": {"objectTypePlural": "FUNCTIONS", "inDatabase": "D"}}
+    sent = await rig.reconcile(rig.apply(KIND, "all", {**READS, "privileges": ["USAGE"], "onSchemaObject": on}))
+    assert sorted(sent) == [
+        f'GRANT USAGE ON FUNCTION "D"."s 2"."F"({each}) TO ROLE "READER"' for each in ("NUMBER", "VARCHAR")
+    ]
+
+
+async def test_all_tables_are_granted_to_share(rig: ReconcilerRig) -> None:
+    for each in ("CREATE SHARE X", "GRANT USAGE ON DATABASE D TO SHARE X", "GRANT USAGE ON SCHEMA D.S TO SHARE X"):
+        rig.sql(each, "R")
+    key = rig.apply(
+        "GrantPrivilegesToShare", "all", {"share": "X", "privileges": ["SELECT"], "onAllTablesInSchema": "D.S"}
+    )
+    assert sorted(await rig.reconcile(key, key)) == [
+        f'GRANT SELECT ON TABLE "D"."S"."{each}" TO SHARE "X"' for each in "AB"
+    ]
+    assert not rig.sync_error(key)
+
+
+async def test_ownership_of_all_tables_transfers_only_own_tables(rig: ReconcilerRig) -> None:
+    for each in ("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R", "GRANT OWNERSHIP ON TABLE D.S.B TO ROLE SYSADMIN"):
+        rig.sql(each)
+    key = rig.apply("GrantOwnership", "all", {"all": TABLES, "accountRole": "READER"})
+    assert await rig.reconcile(key, key) == ['GRANT OWNERSHIP ON TABLE "D"."S"."A" TO ROLE "READER"']
+    assert rig.sync_error(key).startswith('ResourceAlreadyExists: grant OWNERSHIP ON TABLE "D"."S"."B"')
+
+
+@pytest.mark.parametrize("order", list(itertools.permutations(range(3))), ids=str)
+async def test_grantee_object_and_grant_can_be_deleted_in_any_order(rig: ReconcilerRig, order: tuple[int, ...]) -> None:
+    on = {"all": {**TABLES, "objectTypePlural": "VIEWS"}}
+    keys = [
+        rig.apply("AccountRole", "q", {"name": "Q"}),
+        rig.apply("View", "w", {"databaseName": "D", "schemaName": "S", "name": "W", "statement": "SELECT 1 N"}),
+        rig.apply(KIND, "all", {**READS, "accountRole": "Q", "onSchemaObject": on}),
+    ]
+    assert 'GRANT SELECT ON VIEW "D"."S"."W" TO ROLE "Q"' in await rig.reconcile(*keys)
+    await rig.reconcile(*(rig.delete(keys[at]) for at in order))
+    assert not [rig.sync_error(key) for key in keys if rig.stored(key)]
+    assert not rig.claims
+
+
+async def test_accepted_but_unexecuted_grant_is_reported(rig: ReconcilerRig) -> None:
+    for each in ("GRANT OWNERSHIP ON TABLE D.S.A TO ROLE SYSADMIN", "GRANT SELECT ON TABLE D.S.A TO ROLE R"):
+        rig.sql(each)
+    key = rig.apply(KIND, "all", READS)
+    await rig.reconcile(key)
+    assert rig.sync_error(key).startswith('GrantNotExecuted: grant SELECT ON TABLE "D"."S"."A"')

@@ -1,0 +1,107 @@
+"""Tests for when an empty SHOW result proves that an object does not exist."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.base.identity import Binding
+from freehold.claims.model import OwnershipProof
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.state import Absence
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from tests.harness.fakes.reconciler import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
+
+WAREHOUSE = KINDS["Warehouse"]
+EVIDENCE = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
+
+
+@pytest.mark.parametrize(("shown", "expected"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
+async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, expected: Absence) -> None:
+    """For example, a role that can see all other objects is not shown any shares."""
+    env = ReconcilerEnv(CrashPoint(0, done=False))
+    kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
+    tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
+    client = ExternalClient(env.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
+    assert await client.observe_ignoring_parent(EVIDENCE) is expected
+
+
+class NoVisibilityAccount(MemorySnowflake):
+    """An account in which the role has limited visibility and SHOW returns nothing."""
+
+    async def observe(self, *_: Any, **__: Any) -> None:
+        return None
+
+    async def can_see_all_objects(self, *_: Any) -> bool:
+        return False
+
+
+ROLE, HOLDER = bindings.object_part("ROLE", "A"), bindings.object_part("ROLE", "R")
+
+
+@pytest.mark.parametrize(
+    ("kind", "binding", "expected"),
+    [
+        (
+            "GrantPrivilegesToAccountRole",
+            bindings.grant("SELECT", bindings.object_part("TABLE", "D", "S", "T"), HOLDER),
+            Absence.PROVED,
+        ),
+        ("AccountRoleAssignment", bindings.assignment(ROLE, bindings.object_part("USER", "U")), Absence.PROVED),
+        ("AccountRoleAssignment", bindings.assignment(ROLE, HOLDER), Absence.UNPROVED),
+        (
+            "DatabaseRoleAssignment",
+            bindings.assignment(bindings.object_part("DATABASE ROLE", "D", "A"), HOLDER),
+            Absence.UNPROVED,
+        ),
+    ],
+)
+async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
+    kind: str, binding: Binding, expected: Absence
+) -> None:
+    """SHOW GRANTS TO silently omits roles that the current role cannot see."""
+    tag = QueryTag(kind=kind, namespace="n", name="x", uid="u")
+    target = KINDS[kind].target_for(binding)
+    client = ExternalClient(
+        NoVisibilityAccount(CrashPoint(0, done=False)),
+        SETTINGS,
+        "R",
+        KINDS[kind],
+        target,
+        tag,
+        require_active=lambda: None,
+    )
+    assert await client.observe_ignoring_parent(EVIDENCE) is expected
+
+
+@pytest.mark.parametrize(
+    ("number", "sqlstate", "dropped"),
+    [
+        pytest.param(2, "0A000", True, id="an account that doesn't have the feature has no such objects"),
+        pytest.param(1003, "42000", False, id="a question that isn't understood tells nothing"),
+        pytest.param(3001, "42501", False, id="nor does a refusal"),
+    ],
+)
+async def test_failed_contents_query_blocks_drop_unless_feature_is_unsupported(
+    number: int, sqlstate: str, dropped: bool
+) -> None:
+    env = ReconcilerEnv(CrashPoint(0, done=False), "Database")
+    await env.settle()
+    env.delete()
+
+    def fail(text: str) -> None:
+        if text.startswith("SHOW NOTEBOOKS"):
+            raise SnowflakeError("no", number=number, sqlstate=sqlstate)
+
+    env.snowflake.before = fail
+    with suppress(RetryableError):
+        await env.new_reconciler()(env.key)
+    assert ("W" not in env.snowflake.rows) == dropped
+    assert env.exists != dropped

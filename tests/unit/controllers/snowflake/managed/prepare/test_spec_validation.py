@@ -1,0 +1,38 @@
+"""Tests that an invalid spec stops the reconciler but does not block deletion."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.api.reasons import Reason
+from freehold.kube.objects import Object
+from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.errors import ReconcileError
+from tests.harness.fakes.stub_kinds import TASK
+
+
+def task(**metadata: Any) -> Object:
+    spec = {"databaseName": "D", "schemaName": "S", "name": "T", "schedule": "1 DAY"}
+    return Object({"kind": "Task", "metadata": {"name": "x", "namespace": "n", **metadata}, "spec": spec})
+
+
+def test_invalid_spec_stops_with_validation_errors() -> None:
+    with pytest.raises(ReconcileError) as caught:
+        ManagedResource.parse(task(), TASK)
+    assert caught.value.blocked.reason is Reason.VALIDATION_FAILED
+    assert "spec.schedule: '1 DAY' is no schedule" in caught.value.blocked.message
+
+
+def test_resource_with_invalid_spec_can_be_deleted() -> None:
+    assert ManagedResource.parse(task(deletionTimestamp="2026-11-30T12:00:00Z"), TASK).key.name == "x"
+
+
+def test_abandoned_resource_with_invalid_policy_can_be_deleted() -> None:
+    deleted = task(deletionTimestamp="2026-11-30T12:00:00Z")
+    spec = {**deleted.spec, "deletionPolicy": "Keep"}
+    with pytest.raises(ReconcileError, match="deletionPolicy"):
+        ManagedResource.parse(Object({**deleted.raw, "spec": spec}), TASK)
+    annotated = {**deleted.metadata, "annotations": {"freehold.dev/abandon-on-delete": "true"}}
+    assert ManagedResource.parse(Object({**deleted.raw, "metadata": annotated, "spec": spec}), TASK).abandoned

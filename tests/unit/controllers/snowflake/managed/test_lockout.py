@@ -1,0 +1,87 @@
+"""An update or drop that would prevent Freehold from logging in is blocked, also in read-only mode."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+
+import pytest
+from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+from freehold.snowflake.kinds.principals._user_fields import public_key_fingerprint
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import decide_deletion, diff
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, ReconcilerEnv
+
+USER = KINDS["User"]
+TARGET = USER.target(("W",))
+
+
+def _key() -> str:
+    public = rsa.generate_private_key(65537, 2048).public_key()
+    return public.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+
+
+OURS, NEXT = _key(), _key()
+BODY = "".join(OURS.splitlines()[1:-1])
+DESCRIBED = {"RSA_PUBLIC_KEY": BODY, "RSA_PUBLIC_KEY_2": None}
+ROW = {"name": "W", "disabled": "false", "login_name": "W", "comment": "", "type": "SERVICE"}
+
+
+@pytest.mark.parametrize(
+    ("fields", "user", "key", "locks"),
+    [
+        ({"disabled": True}, "W", None, True),
+        ({"disabled": True}, "OTHER", None, False),
+        ({"disabled": True}, "", None, False),
+        ({"loginName": "X"}, "W", None, True),
+        ({"rsaPublicKeyValue": NEXT}, "W", public_key_fingerprint(BODY), True),
+        ({"rsaPublicKeyValue": NEXT}, "W", "SHA256:another", False),
+        ({"rsaPublicKeyValue": NEXT}, "W", None, False),
+        ({"rsaPublicKey2Value": NEXT}, "W", public_key_fingerprint(BODY), False),
+        ({"comment": "ours"}, "W", None, False),
+    ],
+    ids=[
+        *("disabled", "another is", "nobody is", "login name"),
+        *("our key", "another key", "no key", "our second key", "comment"),
+    ],
+)
+def test_update_that_locks_out_login_user_is_blocked(
+    fields: dict[str, Any], user: str, key: str | None, locks: bool
+) -> None:
+    spec = USER.spec.model_validate({"name": "W", **fields})
+    rows = tuple({"property": name, "value": value} for name, value in DESCRIBED.items())
+    observation = Observation(ROW, {}, dict.fromkeys(diff.required_detail_queries(USER, spec, ()), rows))
+    differences = diff.diff_fields(USER, spec, observation, ())
+    assert differences
+    assert (decide_deletion.check_update_lockout(USER, TARGET, differences, user, key) is not None) is locks
+
+
+def test_drop_is_blocked_only_for_login_user() -> None:
+    assert decide_deletion.check_drop_lockout(USER, TARGET, {"W"}) is not None
+    assert decide_deletion.check_drop_lockout(USER, TARGET, {"OTHER", None}) is None
+    assert decide_deletion.check_drop_lockout(KINDS["Warehouse"], KINDS["Warehouse"].target(("W",)), {"W"}) is None
+
+
+@pytest.mark.parametrize("read_only", [False, True])
+async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.MonkeyPatch, read_only: bool) -> None:
+    world = ReconcilerEnv(CrashPoint(0, done=False), "User")
+    await world.settle()
+    world.snowflake.rows["W"] |= {"disabled": "false"}
+    sent = list(world.snowflake.texts)
+
+    async def login(*_: Any, **__: Any) -> VerifiedLogin:
+        return VerifiedLogin(SETTINGS, "R", world.account, user="W")
+
+    monkeypatch.setattr("tests.harness.fakes.reconciler.Access.login", login)
+    world.read_only = read_only
+    world.edit(disabled=True)
+    with suppress(RetryableError):
+        await world.new_reconciler()(world.key)
+    assert world.reason == "DestructiveChange"
+    assert "would lock itself out" in world.message
+    assert world.snowflake.texts == sent

@@ -1,0 +1,83 @@
+"""Tests that the reference pages list exactly the conditions, reasons and annotations in the code."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from freehold.api.reasons import RETRYABLE, WAITING, Reason
+from freehold_controllers.common import status
+
+ROOT = Path(__file__).parents[3]
+PAGE = (ROOT / "docs/reference/conditions.md").read_text()
+REASONS = (ROOT / "docs/reference/reasons.md").read_text()
+
+INTERNAL_KEYS = {
+    "assignment",
+    "controller",
+    "emulator",
+    "follows",
+    "leaving",
+    "budget-shares",
+    "claim",
+    "in-use",
+    "holder",
+    "note",
+    "owner",
+    "turn",
+    "watch-namespaces",
+}
+"""Finalizers, labels and annotations that Freehold sets for itself."""
+
+NOT_REASONS = {
+    *("Apply", "Backup", "CloudNativePG", "Cluster", "Completed", "Configuring"),
+    *("ContinuousArchiving", "Database", "Delete", "DoNotSchedule", "DoesNotExist", "Equal"),
+    *("Established", "Exists", "Failed", "False", "Held", "Hibernated"),
+    *("Honor", "Ignore", "Invalid", "NoExecute", "NoSchedule", "Normal"),
+    *("NotIn", "ObjectStore", "Pending", "Pooler", "PostgresCluster", "PostgresClusterClass"),
+    *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),
+    *("ScheduledBackup", "True", "Upgrading", "VolumeSnapshot", "Warning"),
+}
+"""Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
+
+
+def documented_names(page: str, heading: str = "") -> set[str]:
+    """Return the names in the first column of a page's tables, optionally only under one heading."""
+    text = page.split(f"## {heading}\n")[1].split("\n## ", maxsplit=1)[0] if heading else page
+    rows = re.findall(r"^\| (`.*?`) \|", text, re.MULTILINE)
+    return {word for row in rows for word in re.findall(r"`(\w+)`", row)}
+
+
+def test_every_condition_is_documented() -> None:
+    types = {value for name, value in vars(status).items() if name.isupper() and isinstance(value, str)}
+    assert documented_names(PAGE, "Conditions") == types
+
+
+def test_every_reason_is_documented() -> None:
+    assert documented_names(REASONS) == set(Reason)
+
+
+def test_retryable_and_waiting_reasons_have_their_own_sections() -> None:
+    assert documented_names(REASONS, "Retried automatically") == RETRYABLE
+    assert documented_names(REASONS, "Waiting") == WAITING | {Reason.IN_USE}
+
+
+def test_every_postgres_condition_and_reason_is_documented() -> None:
+    """PostgreSQL reasons are string literals, so each capitalized literal must be documented or in `NOT_REASONS`."""
+    sources = [path for each in ("shared", "controllers") for path in ROOT.glob(f"{each}/src/*/postgres/**/*.py")]
+    literals = {word for path in sources for word in re.findall(r'"([A-Z]+[a-z][A-Za-z]+)"', path.read_text())}
+    documented = documented_names((ROOT / "docs/reference/postgresql-reasons.md").read_text())
+    assert not literals - documented - NOT_REASONS
+    assert not documented - literals - set(Reason) - documented_names(PAGE, "Conditions")
+
+
+def test_every_annotation_is_documented() -> None:
+    # The page covers only Snowflake kinds, so skip the PostgreSQL sources.
+    sources = [
+        path.read_text()
+        for folder in ("shared", "controllers", "webhook")
+        for path in ROOT.glob(f"{folder}/src/**/*.py")
+        if "postgres" not in path.parts
+    ]
+    used = {word for text in sources for word in re.findall(r'"freehold\.dev/([a-z-]+)"', text)}
+    assert set(re.findall(r"^\| `freehold\.dev/([a-z-]+)", PAGE, re.MULTILINE)) == used - INTERNAL_KEYS

@@ -1,0 +1,126 @@
+"""Documentation has working links, lists every kind, and shows only valid manifests, commands and chart values."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.claims.declaration import CustomKind
+from freehold.cli.manifests import spec_errors
+from release.generate.pages import cli_commands
+from tests.harness.doc_examples import code_blocks
+
+ROOT = Path(__file__).parents[3]
+PAGES = sorted(
+    path
+    for pattern in ("*.md", "docs/**/*.md", "devstack/*.md", "charts/**/*.md", "certs/*.md", "benchmarks/*.md")
+    for path in ROOT.glob(pattern)
+)
+WRITTEN_BY_FREEHOLD = {"Claim"}
+BY_KIND = {each.kind: each for each in RESOURCES}
+COMMANDS = cli_commands()
+VALUES = json.loads((ROOT / "charts/freehold/values.schema.json").read_text())
+
+pages = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+
+
+def _anchors(page: Path) -> set[str]:
+    """Return the anchors that GitHub generates for the page's headings."""
+    headings = re.findall(r"^#+ (.*)$", page.read_text(), re.MULTILINE)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+@pages
+def test_every_link_resolves(page: Path) -> None:
+    text = re.sub(r"^```.*?^```", "", page.read_text(), flags=re.MULTILINE | re.DOTALL)
+    for link in re.findall(r"\]\((?!https?:)([^)\s]+)\)", text):
+        path, _, anchor = link.partition("#")
+        target = page.parent / path if path else page
+        assert target.exists(), link
+        assert not anchor or anchor in _anchors(target), link
+
+
+@pages
+def test_every_manifest_is_valid(page: Path) -> None:
+    for each in _manifests(page):
+        resource = BY_KIND[each["kind"]]
+        assert each["apiVersion"] == resource.path.api_version
+        spec: Any = resource.spec.model_validate(each["spec"])
+        if declared := DECLARED_KINDS.get(resource.kind):
+            assert not (declared.validate(spec) if isinstance(declared, CustomKind) else spec_errors(declared, spec))
+
+
+def _manifests(page: Path) -> Iterator[dict[str, Any]]:
+    """Yield the Freehold manifests in YAML blocks and here-documents.
+
+    An excerpt names its kind in a comment and is merged over the sample of that kind.
+    """
+    for text in (
+        *code_blocks(page, "yaml"),
+        *re.findall(r"<<EOF\n(.*?)^EOF$", page.read_text(), re.MULTILINE | re.DOTALL),
+    ):
+        for document in yaml.safe_load_all(text):
+            if "spec" in document and "kind" not in document:
+                kind = text.splitlines()[0].removeprefix("# ")
+                assert kind in BY_KIND, f"begin the excerpt with a comment that names its kind: {text}"
+                sample = yaml.safe_load((ROOT / f"docs/samples/{kind.lower()}.yaml").read_text())
+                yield sample | {"spec": sample["spec"] | document["spec"]}
+            elif "apiVersion" in document and "freehold" in document["apiVersion"]:
+                yield document
+
+
+@pages
+def test_every_freehold_command_and_option_exists(page: Path) -> None:
+    text = page.read_text().replace("\\\n", " ")
+    for line in re.findall(r"(?:^ *|[$|] |`|bin/)(freehold [a-z][^`|\n]*)", text, re.MULTILINE):
+        matching = [
+            each
+            for command_name, each in COMMANDS.items()
+            if f"{line} ".startswith(f"{command_name} ") or command_name.startswith(f"{line} ")
+        ]
+        assert matching, line
+        options = {word for each in matching[0].params for word in (*each.opts, *each.secondary_opts)}
+        assert set(re.findall(r" (--?[a-z][a-z-]*)", line)) <= options | {"--help"}, line
+
+
+@pages
+def test_every_chart_value_exists(page: Path) -> None:
+    text = page.read_text()
+    named = re.findall(r"chart\s+value\s+`([\w.]+)", text)
+    for settings in re.findall(r"--set[ =]'?(\S+)", text):
+        named += re.findall(r"(?:^|,)([\w.]+)[=[]", settings)
+    for path in named:
+        node = VALUES
+        for key in path.split("."):
+            assert key in node.get("properties", {key}), path
+            node = node.get("properties", {}).get(key, {})
+    for block in code_blocks(page, "yaml"):
+        values = next(yaml.safe_load_all(block))
+        if block.startswith("# values.yaml") or (isinstance(values, dict) and values.keys() & VALUES["properties"]):
+            _check_values(values, VALUES)
+
+
+def _check_values(values: Any, schema: dict[str, Any]) -> None:
+    assert values in schema.get("enum", [values])
+    if "properties" in schema:
+        assert values.keys() <= schema["properties"].keys()
+        for key, value in values.items():
+            _check_values(value, schema["properties"][key])
+
+
+@pages
+def test_every_make_target_exists(page: Path) -> None:
+    targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
+    assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
+
+
+def test_readme_lists_every_kind() -> None:
+    named = set(re.findall(r"\[(\w+)\]\(docs/reference/kinds/\w+\.md\)", (ROOT / "README.md").read_text()))
+    assert named == {each.kind for each in RESOURCES} - WRITTEN_BY_FREEHOLD

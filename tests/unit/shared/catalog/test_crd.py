@@ -1,0 +1,96 @@
+"""Tests that generated CRDs are structural, documented and within API server limits."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import orjson
+import pytest
+
+from freehold.api.resource import Resource
+from freehold.catalog.crd import build_crd
+from freehold.catalog.registry import RESOURCES
+from freehold.claims.model import CLAIM
+from freehold.snowflake.kinds.registry import KINDS
+
+resources = pytest.mark.parametrize("resource", RESOURCES, ids=lambda each: each.kind)
+
+
+def _nodes(node: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
+    yield node
+    for child in (*node.get("properties", {}).values(), node.get("items"), node.get("additionalProperties")):
+        if isinstance(child, Mapping):
+            yield from _nodes(child)
+
+
+def _schema(resource: Resource) -> Mapping[str, Any]:
+    version: Mapping[str, Any] = build_crd(resource)["spec"]["versions"][0]
+    schema: Mapping[str, Any] = version["schema"]["openAPIV3Schema"]
+    return schema
+
+
+@resources
+def test_schema_is_structural(resource: Resource) -> None:
+    for node in _nodes(_schema(resource)):
+        # https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#intorstring
+        assert ("type" in node) is not node.get("x-kubernetes-int-or-string", False)
+        assert not {"$ref", "anyOf", "title", "$defs", "const"} & set(node)
+
+
+@resources
+def test_every_field_is_described(resource: Resource) -> None:
+    schema = _schema(resource)
+    # The API server describes apiVersion, kind and metadata itself.
+    ours = {name: part for name, part in schema["properties"].items() if name in ("spec", "status")}
+    nested = [each for part in ours.values() for node in _nodes(part) for each in node.get("properties", {}).items()]
+    fields = [(resource.kind, schema), *ours.items(), *nested]
+    assert [name for name, field in fields if not field.get("description", "").strip()] == []
+
+
+@resources
+def test_crd_fits_client_side_apply_limit(resource: Resource) -> None:
+    assert len(orjson.dumps(build_crd(resource))) < 256 * 1024
+
+
+def test_identity_fields_cannot_be_changed_added_or_removed() -> None:
+    spec = _schema(KINDS["Schema"].resource)["properties"]["spec"]
+    for name in ("name", "databaseName", "databaseRef", "useRole"):
+        assert spec["properties"][name]["x-kubernetes-validations"][0]["rule"] == "self == oldSelf"
+    rules = [each["rule"] for each in spec["x-kubernetes-validations"]]
+    assert "has(self.databaseRef) == has(oldSelf.databaseRef)" in rules
+
+
+def test_claim_identity_is_immutable() -> None:
+    spec = _schema(CLAIM)["properties"]["spec"]
+    assert [each["rule"] for each in spec["x-kubernetes-validations"]] == ["self.identity == oldSelf.identity"]
+
+
+def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
+    spec = _schema(KINDS["Task"].resource)["properties"]["spec"]
+    assert "errorIntegrationRef" in spec["properties"]
+    (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.errorIntegrationRef)")
+    assert rule["fieldPath"] == ".errorIntegrationRef"
+    assert rule["message"].startswith("NotSupported: this release has no kind QueueNotificationIntegration")
+
+
+def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
+    fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
+    assert fields["tags"]["description"].startswith("Not supported: ")
+    assert fields["name"]["description"].endswith("Can't be changed.")
+    force_new_note = "the annotation freehold.dev/force-new: the object is dropped and created again."
+    assert fields["transient"]["description"].endswith(f"A change needs {force_new_note}")
+    sizes = _schema(KINDS["Warehouse"].resource)["properties"]["spec"]["properties"]
+    assert sizes["warehouseType"]["description"].endswith(f"Some changes need {force_new_note}")
+    assert "change" not in sizes["comment"]["description"]
+
+
+def test_short_names_are_unique_and_not_built_in() -> None:
+    """kubectl would resolve the built-in type: https://kubernetes.io/docs/reference/kubectl/#resource-types."""
+    built_in = {
+        *("cj", "cm", "cr", "crd", "crds", "cs", "csr", "deploy", "ds", "ep", "ev", "hpa", "ing", "limits", "netpol"),
+        *("no", "ns", "pc", "pdb", "po", "pv", "pvc", "quota", "rc", "rs", "sa", "sc", "sts", "svc", "cert", "certs"),
+    }
+    ours = [name for resource in RESOURCES for name in resource.short_names]
+    assert not built_in & set(ours)
+    assert len(ours) == len(set(ours))

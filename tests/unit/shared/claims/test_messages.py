@@ -1,0 +1,66 @@
+"""Conflict messages reveal the owner according to the detail level and the requester's namespace."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.base.identity import Identity, Name
+from freehold.claims.messages import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
+from freehold.claims.model import Claim, Holder, new_claim
+
+
+def holder(namespace: str, name: str, kind: str = "Table") -> Holder:
+    return Holder(group="snowflake.freehold.dev", kind=kind, namespace=namespace, name=name, uid="1")
+
+
+def claim(kind: str = "Table") -> Claim:
+    identity = Identity("R.A", "TABLE", Name(("D", "S", "T")))
+    return new_claim(identity, "ACME.PROD", holder("secret-team", "orders", kind))
+
+
+@pytest.mark.parametrize(
+    ("detail", "namespace", "owner"),
+    [
+        (OwnerDetail.FULL, "secret-team", "Table secret-team/orders"),
+        (OwnerDetail.FULL, "b", "Table secret-team/orders"),
+        (OwnerDetail.NAMESPACE, "secret-team", "Table secret-team/orders"),
+        (OwnerDetail.NAMESPACE, "b", "a Table in another namespace"),
+        (OwnerDetail.NONE, "secret-team", "another resource"),
+        (OwnerDetail.NONE, "b", "another resource"),
+    ],
+)
+@pytest.mark.parametrize(
+    ("format_message", "verb"),
+    [
+        (conflict_message, "is owned by"),
+        (holder_unknown_message, "is claimed by"),
+        (transfer_pending_message, "comes over from"),
+    ],
+)
+def test_message_names_object_and_reveals_owner_by_detail_level(
+    format_message: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
+) -> None:
+    assert callable(format_message)
+    message = format_message(claim(), holder(namespace, "mine"), detail)
+    assert message.startswith(f'Table "D"."S"."T" in account ACME.PROD {verb} {owner}')
+    assert ("orders" in message) is ("orders" in owner)
+    assert "\n" not in message
+
+
+def test_full_detail_explains_how_to_transfer_ownership() -> None:
+    message = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
+    assert "delete that resource first" in message
+    assert "freehold.dev/hand-over-to=b/mine" in message
+
+
+def test_transfer_is_not_suggested_for_other_kind() -> None:
+    message = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
+    assert "delete that resource first" in message
+    assert "hand-over" not in message
+
+
+@pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])
+def test_hidden_owner_message_refers_to_administrator(detail: OwnerDetail) -> None:
+    message = conflict_message(claim(), holder("b", "mine"), detail)
+    assert "choose another name, or ask who runs Freehold" in message
+    assert "secret-team" not in message

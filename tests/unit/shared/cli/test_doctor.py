@@ -1,0 +1,86 @@
+"""Tests for the certificate, shard coverage and clock skew checks of `freehold doctor`."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from cryptography.x509 import load_pem_x509_certificates as parsed
+
+from freehold.cli.doctor import admission, sharding
+from freehold.cli.doctor.findings import FindingStatus
+from freehold.kube.objects import Object
+from freehold.kube.sharding import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL, SHARD_COUNT, ShardAssignment, ShardOwner
+from freehold_devstack.pki import LocalCA
+
+NOW = datetime.now(UTC)
+CONTROLLER = "freehold-schema"
+LABELS = {CONTROLLER_LABEL: CONTROLLER}
+EVEN_ASSIGNMENT = ShardAssignment(
+    1, {each: ShardOwner("ab"[each % 2], 1) for each in range(SHARD_COUNT)}
+).annotation_value
+
+
+def assignment_lease(text: str = EVEN_ASSIGNMENT) -> Object:
+    return Object({"metadata": {"name": CONTROLLER, "labels": LABELS, "annotations": {ASSIGNMENT_ANNOTATION: text}}})
+
+
+def replica_lease(name: str, *, ago: int = 0, skew: int = 0) -> Object:
+    written = NOW - timedelta(seconds=ago)
+    renewed = written + timedelta(seconds=skew)
+    return Object(
+        {
+            "metadata": {"name": name, "labels": LABELS, "managedFields": [{"time": written.isoformat()}]},
+            "spec": {"holderIdentity": name, "leaseDurationSeconds": 15, "renewTime": renewed.isoformat()},
+        }
+    )
+
+
+@pytest.mark.parametrize(
+    ("age", "status"),
+    [(-1, FindingStatus.ERROR), (70, FindingStatus.OK), (85, FindingStatus.WARNING), (91, FindingStatus.ERROR)],
+)
+def test_certificate_status_depends_on_age(age: int, status: FindingStatus) -> None:
+    leaf = LocalCA().issue("webhook", valid=(NOW, NOW + timedelta(days=90)))
+    ((result, _),) = admission.evaluate_certificate(parsed(leaf.certificate), (), NOW + timedelta(days=age))
+    assert result is status
+
+
+def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
+    leaf, other_ca = LocalCA().issue("webhook"), LocalCA().pair
+    *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(other_ca.certificate), NOW)
+    assert last == (FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it")
+
+
+@pytest.mark.parametrize(
+    ("leases", "status", "expected"),
+    [
+        (
+            [assignment_lease(), replica_lease("a"), replica_lease("b", skew=-600)],
+            FindingStatus.OK,
+            "by 2 replicas (32 + 32)",
+        ),
+        (
+            [assignment_lease(), replica_lease("a"), replica_lease("b", ago=16, skew=600)],
+            FindingStatus.WARNING,
+            "32 of 64 partitions have no",
+        ),
+        ([assignment_lease(), replica_lease("a", ago=16)], FindingStatus.ERROR, "no replica renews"),
+        ([assignment_lease("{"), replica_lease("a")], FindingStatus.ERROR, "can't be read"),
+        ([replica_lease("a")], FindingStatus.WARNING, "64 of 64"),
+    ],
+)
+def test_replica_liveness_uses_api_server_clock(leases: list[Object], status: FindingStatus, expected: str) -> None:
+    result, message = sharding.evaluate_shard_coverage(CONTROLLER, leases, NOW)
+    assert (result, expected in message) == (status, True), message
+
+
+def test_every_skewed_clock_is_reported() -> None:
+    leases = [
+        assignment_lease(),
+        replica_lease("a", ago=9),
+        replica_lease("b", skew=-90),
+        replica_lease("dead", ago=60, skew=90),
+    ]
+    result = sharding.evaluate_clock_skew(leases, NOW, NOW + timedelta(seconds=45))
+    assert result.message == "clocks differ from the API server's: b (-90 s), this machine (+45 s)"

@@ -1,0 +1,189 @@
+"""Tests that `freehold claims explain` agrees with admission and gives its reasons."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import live_getter
+from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.claims.store import ClaimStore
+from freehold.cli.explanation import AdmissionFinding, CheckResult, ExplainRequest, explain_resource
+from freehold.kube.errors import Forbidden
+from freehold.kube.objects import NAMESPACES, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, Outcome
+from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
+
+DATABASES = KINDS["Database"].resource.path
+SALES = Identity(ACCOUNT, "DATABASE", Name(("SALES",)))
+
+
+def findings(cluster: CliCluster, *arguments: str) -> list[tuple[str, str]]:
+    """Return (verdict, why) for every finding about one resource, except notes."""
+    (explained,) = cluster.json("claims", "explain", *arguments)
+    return [(each["verdict"], each["why"]) for each in explained["findings"] if each["verdict"] != "note"]
+
+
+def manifest(tmp_path: Path, kind: str = "Database", annotations: Mapping[str, str] | None = None, **spec: Any) -> str:
+    """Write a manifest for resource b/mine and return the --filename option for it."""
+    path = tmp_path / "manifest.yaml"
+    metadata = {"name": "mine", "namespace": "b", "annotations": dict(annotations or {})}
+    path.write_text(
+        yaml.safe_dump({"apiVersion": DATABASES.api_version, "kind": kind, "metadata": metadata, "spec": spec})
+    )
+    return f"--filename={path}"
+
+
+@pytest.fixture
+def claimed(cluster: CliCluster) -> CliCluster:
+    """Return a cluster in which Database a/sales owns SALES."""
+    cluster.add_claim(SALES, "a", "sales")
+    cluster.add_database("a", "sales", "SALES")
+    cluster.expire_grace()
+    return cluster
+
+
+def test_conflict_names_the_owner(claimed: CliCluster) -> None:
+    claimed.add_database("b", "second", "SALES")
+    result = claimed.run("claims", "explain", "db", "b/second")
+    assert result.exit_code == 1
+    allowed, owned = result.stdout.splitlines()[1:]
+    assert allowed.split(maxsplit=3) == ["Database", "b/second", "ok", "ProviderConfig b/default allows it"]
+    assert owned.split()[2] == "refused"
+    assert '"SALES" in account ACME.PROD is owned by Database a/sales' in owned
+
+
+def test_explain_writes_nothing(claimed: CliCluster, tmp_path: Path) -> None:
+    before = len(claimed.kube.writes)
+    assert claimed.run("claims", "explain", manifest(tmp_path, name="NEW")).exit_code == 0
+    assert len(claimed.kube.writes) == before
+
+
+def test_owner_is_reported_as_owner(claimed: CliCluster) -> None:
+    assert findings(claimed, "Database", "a/sales")[-1] == ("ok", 'the resource owns "SALES" in account ACME.PROD')
+
+
+def test_claim_of_deleted_holder_is_reported_as_free(claimed: CliCluster, tmp_path: Path) -> None:
+    claimed.kube.remove(DATABASES, "sales", "a")
+    finding = findings(claimed, manifest(tmp_path, name="SALES"))[-1]
+    assert finding[0] == "ok"
+    assert "free to be taken: Database a/sales doesn't stand for it any more" in finding[1]
+
+
+def test_new_claim_is_reported_as_within_grace_period(claimed: CliCluster, tmp_path: Path) -> None:
+    claimed.add_claim(Identity(ACCOUNT, "DATABASE", Name(("NEW",))), "a", "new")
+    assert "less than 90 s" in findings(claimed, manifest(tmp_path, name="NEW"))[-1][1]
+
+
+def test_transfer_target_is_reported_as_waiting_for_holder_deletion(claimed: CliCluster, tmp_path: Path) -> None:
+    annotations = {TRANSFER_ANNOTATION: "b/mine"}
+    claimed.kube.put(DATABASES, "sales", "a", metadata={"annotations": annotations}, spec={"name": "SALES"})
+    assert (
+        "goes over to it when Database a/sales is deleted" in findings(claimed, manifest(tmp_path, name="SALES"))[-1][1]
+    )
+
+
+def test_changed_identity_names_old_and_new_object(claimed: CliCluster) -> None:
+    claimed.record_ownership(SALES)
+    claimed.add_database("a", "sales", "RENAMED")
+    finding = findings(claimed, "Database", "a/sales")[-1]
+    assert finding[0] == "refused"
+    assert f'owns "SALES" in {ACCOUNT}, but stands for "RENAMED" in {ACCOUNT} now' in finding[1]
+
+
+def test_forbidden_holder_is_reported_as_unknown(claimed: CliCluster, tmp_path: Path) -> None:
+    def forbid(_verb: str, plural: str, name: str) -> None:
+        if (plural, name) == (DATABASES.plural, "sales"):
+            raise Forbidden(403, "Forbidden", "no")
+
+    claimed.kube.before_request = forbid
+    finding = findings(claimed, manifest(tmp_path, name="SALES"))[-1]
+    assert finding[0] == "unknown"
+    assert "see to it that you may read that too" in finding[1]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "finding"),
+    [
+        ((), "name a KIND and a [NAMESPACE/]NAME, or a file"),
+        (("Database",), "name a KIND and a [NAMESPACE/]NAME, or a file"),
+        (("Database", "a/b", "-f", "x"), "name a KIND and a [NAMESPACE/]NAME, or a file"),
+        (("Tabel", "a/b"), "there is no kind 'Tabel'"),
+        (("-f", "/nowhere.yaml"), "No such file"),
+        (("-f", "/dev/null"), "no manifest is of a kind that has an object"),
+    ],
+)
+def test_usage_error_exits_2(cluster: CliCluster, arguments: tuple[str, ...], finding: str) -> None:
+    result = cluster.run("claims", "explain", *arguments)
+    assert result.exit_code == 2
+    assert finding in result.stderr
+
+
+def test_immutable_field_change_is_refused_without_force_new(claimed: CliCluster, tmp_path: Path) -> None:
+    claimed.add_database("b", "mine", "NEW", transient=True)
+    verdict, why = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
+    assert verdict == "refused"
+    assert why.startswith("spec.transient can't change from true to false")
+    spec_hash = why.split("freehold.dev/force-new: ")[1].split()[0]
+    forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
+    assert "refused" not in dict(findings(claimed, forced))
+
+
+async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
+    kind = replace(KINDS["Database"], faults=lambda _spec: ("spec.x: no schedule",))
+    result = await explain_resource(ClaimStore(claimed.kube), ExplainRequest(kind, "b", "mine", {"name": "NEW"}))
+    assert result.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
+
+
+def test_missing_resource_is_reported(cluster: CliCluster) -> None:
+    assert findings(cluster, "Database", "none") == [
+        ("refused", "there is no such resource: name another one, or a file of manifests")
+    ]
+
+
+IN_NEW = {"databaseName": "NEW", "schemaName": "S", "name": "T"}
+
+PRIVATE = {"providerRef": {"name": "private", "namespace": "a"}}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "outcome"),
+    [
+        ("Database", {"name": "NEW"}, Outcome.ALLOWED),
+        ("Database", {"name": "SALES"}, Outcome.DENIED),
+        ("Database", {"name": "SALES", "managementPolicies": {"observeOnly": True}}, Outcome.ALLOWED),
+        ("Database", {"name": "NEW", "useRole": "OTHER"}, Outcome.DENIED),
+        ("Database", {"name": "NEW", "useRole": "ACCOUNTADMIN", **PRIVATE}, Outcome.DENIED),
+        ("Database", {"name": "NEW", "providerRef": {"name": "none"}}, Outcome.UNDECIDED),
+        ("Database", {"name": "NEW", "providerRef": {"name": "new"}}, Outcome.UNDECIDED),
+        ("Database", {"name": "NEW", "unheard": 1}, Outcome.UNDECIDED),
+        ("Table", {**IN_NEW, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}, Outcome.DENIED),
+        ("Schema", {"name": "S", "databaseRef": {"name": "none"}}, Outcome.UNDECIDED),
+        ("Schema", {"name": "S", "databaseRef": {"name": "sales", "namespace": "a"}}, Outcome.ALLOWED),
+        ("Warehouse", {"name": "SALES", **PRIVATE}, Outcome.DENIED),
+    ],
+)
+def test_explain_agrees_with_admission(
+    claimed: CliCluster, tmp_path: Path, kind: str, spec: Mapping[str, Any], outcome: Outcome
+) -> None:
+    claimed.kube.put(NAMESPACES, "b")
+    claimed.kube.put(PROVIDER_CONFIG.path, "new", "b", spec={"authenticationType": "KeyPair"})
+    closed = {"authenticationType": "KeyPair", "allowedNamespaceSelector": {"matchLabels": {"team": "a"}}}
+    claimed.kube.put(PROVIDER_CONFIG.path, "private", "a", spec=closed, status={"account": {"key": "K", "name": "N"}})
+    group = KINDS[kind].resource.path.group
+    resource = Object({"kind": kind, "metadata": {"name": "mine", "namespace": "b"}, "spec": spec})
+    request = AdmissionRequest("1", "CREATE", group, kind, "b", "", "jane", dry_run=True, object=resource, old=None)
+    admission = AdmissionValidator(ClaimStore(claimed.kube), live_getter(claimed.kube), allowed_hosts=[])
+    assert asyncio.run(admission.review(request)).outcome is outcome
+    (explained,) = claimed.json("claims", "explain", manifest(tmp_path, kind, **spec))
+    assert explained["accepted"] is (outcome is Outcome.ALLOWED)

@@ -1,0 +1,262 @@
+"""Tests for `freehold plan` against a fake Snowflake account."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+from pathlib import Path
+from typing import Any
+
+import orjson
+import pytest
+import yaml
+
+from freehold.base.identity import Identity, Name
+from freehold.claims.model import OwnershipProof
+from freehold.claims.store import ClaimStore
+from freehold.cli.plan import session
+from freehold.cli.plan.snowflake import DependencyCycleError, topological_levels
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.sql import bindings
+from tests.harness.fakes.reconciler import CrashPoint, MemorySnowflake
+from tests.harness.fakes.stage_grants import StageGrantsAccount
+from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
+
+IDENTITY = Identity(ACCOUNT, "WAREHOUSE", Name(("W",)))
+
+
+@pytest.fixture
+def account(monkeypatch: pytest.MonkeyPatch) -> MemorySnowflake:
+    """Return the fake account that plans read, and set the login for it in the environment."""
+    snowflake = MemorySnowflake(CrashPoint(10**6, done=False))
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: snowflake)
+    monkeypatch.setenv("SNOWFLAKE_USER", "READER")
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
+    return snowflake
+
+
+@pytest.fixture(autouse=True)
+def provider(cluster: CliCluster) -> None:
+    """Give the ProviderConfig in namespace a the fields that a login needs."""
+    spec = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R"}
+    status = {"account": {"key": ACCOUNT, "name": "ACME.PROD"}}
+    cluster.kube.put(PROVIDER_CONFIG.path, "default", "a", spec=spec, status=status)
+
+
+def manifest(resource: str = "w", kind: str = "Warehouse", **spec: Any) -> dict[str, Any]:
+    metadata = {"name": resource, "namespace": "a"}
+    return {"kind": kind, "metadata": metadata, "spec": {"name": resource.upper(), **spec}}
+
+
+def plan(cluster: CliCluster, folder: Path, *manifests: dict[str, Any], options: tuple[str, ...] = ()) -> Any:
+    """Run a plan, check that it did not write to the cluster, and return (entries, exit code)."""
+    file = folder / "manifests.yaml"
+    file.write_text(yaml.safe_dump_all(manifests))
+    before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
+    result = cluster.run("plan", "-f", str(file), "--output=json", *options)
+    assert (cluster.kube.objects, cluster.kube.writes) == before, "a plan has written to the cluster"
+    return orjson.loads(result.stdout), result.exit_code
+
+
+def record_ownership(cluster: CliCluster, identity: Identity, created_on: Any, resource: str, kind: str) -> None:
+    """Make a resource in namespace a the owner of the object created at `created_on`."""
+    cluster.add_claim(identity, "a", resource, kind=kind)
+
+    async def write() -> None:
+        store = ClaimStore(cluster.kube)
+        claim = await store.read(identity.hash)
+        assert claim is not None
+        evidence = OwnershipProof(how="created", created_on=created_on, role="R", time=created_on)
+        await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
+
+    asyncio.run(write())
+
+
+def create_owned(
+    cluster: CliCluster, account: MemorySnowflake, kind: str = "Warehouse", name: str = "W", **spec: Any
+) -> None:
+    """Create an object in the account and a resource that owns it."""
+    account.add_object(name)
+    declared = KINDS[kind]
+    status = {"trackedParameters": {}, "account": "ACME.PROD"}
+    cluster.kube.put(declared.resource.path, name.lower(), "a", spec={"name": name, **spec}, status=status)
+    identity = Identity(ACCOUNT, declared.object_class, Name((name,)))
+    record_ownership(cluster, identity, account.rows[name]["created_on"], name.lower(), kind)
+
+
+def test_missing_object_is_created(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
+    (entry,), code = plan(cluster, tmp_path, manifest(comment="ours"))
+    assert (entry["action"], entry["object"], code) == ("create", 'warehouse "W"', 2)
+    assert entry["statements"] == ["CREATE WAREHOUSE \"W\" COMMENT = 'ours'"]
+    assert not account.sent
+
+
+def test_object_in_sync_is_unchanged(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
+    create_owned(cluster, account)
+    (entry,), code = plan(cluster, tmp_path, manifest())
+    assert (entry["action"], entry["statements"], code) == ("none", [], 0)
+
+
+def test_changes_are_listed_by_field(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
+    create_owned(cluster, account)
+    (entry,), code = plan(cluster, tmp_path, manifest(comment="new"))
+    assert (entry["action"], code) == ("alter", 2)
+    assert [(each["name"], each["action"]) for each in entry["fields"]] == [("comment", "set")]
+    assert entry["statements"] == ["ALTER WAREHOUSE \"W\" SET COMMENT = 'new'"]
+
+
+def test_foreign_object_is_refused_unless_adopted(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
+) -> None:
+    account.add_object("W", owner="SYSADMIN")
+    (entry,), code = plan(cluster, tmp_path, manifest())
+    assert (entry["action"], code) == ("refuse", 1)
+    assert "exists already" in entry["why"]
+    (entry,), code = plan(cluster, tmp_path, manifest(managementPolicies={"adoptionPolicy": "adopt"}))
+    assert (entry["action"], code) == ("adopt", 2)
+
+
+@pytest.mark.usefixtures("account")
+def test_object_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+    cluster.put("Warehouse", "b", "theirs", {"name": "W"})
+    cluster.add_claim(IDENTITY, "b", "theirs", kind="Warehouse")
+    (entry,), code = plan(cluster, tmp_path, manifest())
+    assert (entry["action"], code) == ("refuse", 1)
+    assert "Warehouse b/theirs" in entry["why"]
+
+
+@pytest.mark.usefixtures("account")
+def test_second_manifest_for_same_object_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+    first, second = plan(cluster, tmp_path, manifest(), manifest("x", name="W"))[0]
+    assert (first["action"], second["action"]) == ("create", "refuse")
+    assert "Warehouse a/w" in second["why"]
+
+
+def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
+    create_owned(cluster, account)
+    entries, code = plan(cluster, tmp_path, manifest("x"), options=("--prune",))
+    assert [(each["name"], each["action"]) for each in entries] == [("x", "create"), ("w", "drop")]
+    assert (entries[1]["statements"], code) == (['DROP WAREHOUSE "W"'], 2)
+    assert not [verb for verb, _ in account.sent]
+
+
+def test_removed_privilege_is_revoked(
+    cluster: CliCluster, monkeypatch: pytest.MonkeyPatch, account: MemorySnowflake, tmp_path: Path
+) -> None:
+    stage = StageGrantsAccount(account.crash_point)
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: stage)
+    kind = KINDS["GrantPrivilegesToAccountRole"]
+    for privilege in ("READ", "WRITE"):
+        stage.grant(privilege, "R")
+        binding = bindings.grant(
+            privilege, bindings.object_part("STAGE", "D", "S", "X"), bindings.object_part("ROLE", "READER")
+        )
+        created_on = stage.granted[privilege]["created_on"]
+        record_ownership(cluster, Identity(ACCOUNT, kind.object_class, binding), created_on, "g", kind.name)
+    spec = {"accountRole": "READER", "onSchemaObject": {"objectType": "STAGE", "objectName": "D.S.X"}}
+    status = {"trackedParameters": {}, "account": "ACME.PROD"}
+    cluster.kube.put(kind.resource.path, "g", "a", spec={**spec, "privileges": ["READ", "WRITE"]}, status=status)
+    desired = {"kind": kind.name, "metadata": {"name": "g", "namespace": "a"}, "spec": {**spec, "privileges": ["READ"]}}
+    entries, code = plan(cluster, tmp_path, desired)
+    assert [each["action"] for each in entries] == ["none", "drop"]
+    assert entries[1]["statements"] == ['REVOKE WRITE ON STAGE "D"."S"."X" FROM ROLE "READER"']
+    assert (code, stage.sent) == (2, [])
+
+
+@pytest.mark.usefixtures("account")
+def test_provider_must_be_applied_before_planning(cluster: CliCluster, tmp_path: Path) -> None:
+    config = {"authenticationType": "KeyPair", "account": "ACME-PROD"}
+    provider = {"kind": "ProviderConfig", "metadata": {"name": "new", "namespace": "a"}, "spec": config}
+    (entry,), code = plan(cluster, tmp_path, provider, manifest(providerRef={"name": "new"}))
+    assert (entry["action"], code) == ("refuse", 1)
+    assert entry["why"] == (
+        "ProviderConfig a/new is only among the manifests: apply it, and plan again when it is Ready; --offline prints "
+        "the SQL until then"
+    )
+
+
+@pytest.mark.usefixtures("account")
+def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tmp_path: Path) -> None:
+    changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
+    provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}
+    assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "refuse"
+    assert plan(cluster, tmp_path, provider, manifest(useRole="S"))[0][0]["action"] == "create"
+
+
+@pytest.mark.usefixtures("account")
+def test_kinds_from_other_api_groups_are_ignored(cluster: CliCluster, tmp_path: Path) -> None:
+    other = {"apiVersion": "postgresql.cnpg.io/v1", **manifest("d", "Database")}
+    assert plan(cluster, tmp_path, other) == ([], 0)
+
+
+def test_drops_beyond_the_cap_are_marked_as_waiting(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
+) -> None:
+    cluster.kube.objects["providerconfigs", "a", "default"]["spec"]["deletion"] = {"maxPerHour": 1}
+    for name in ("D", "E"):
+        create_owned(cluster, account, "Database", name)
+    entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
+    assert [each["action"] for each in entries] == ["create", "drop", "drop"]
+    assert not entries[1]["notes"]
+    assert "it waits: ProviderConfig a/default lets no more than 1" in entries[2]["notes"][0]
+
+
+def test_change_that_locks_freehold_out_is_refused(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
+) -> None:
+    create_owned(cluster, account, "User", "U")
+    account.rows["U"] |= {"disabled": "false"}
+    disabled = manifest("u", "User", disabled=True)
+    assert plan(cluster, tmp_path, disabled)[0][0]["action"] == "alter"
+    cluster.kube.objects["providerconfigs", "a", "default"]["status"]["user"] = "U"
+    assert "would lock itself out" in plan(cluster, tmp_path, disabled)[0][0]["why"]
+    entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
+    assert "a ProviderConfig logs in as" in entries[1]["why"]
+
+
+@pytest.mark.parametrize(("owner", "noted"), [("OTHER", True), ("R", False)])
+def test_future_ownership_grant_to_another_role_is_noted(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path, owner: str, noted: bool
+) -> None:
+    account.add_object("D")
+    account.content = ({"privilege": "OWNERSHIP", "grant_on": "SCHEMA", "grantee_name": owner},)
+    (entry,), _ = plan(cluster, tmp_path, manifest("s", "Schema", databaseName="D"))
+    assert entry["action"] == "create"
+    assert any(f"role {owner} would own it from birth on" in note for note in entry["notes"]) is noted
+
+
+@pytest.mark.usefixtures("account")
+def test_markdown_output_contains_statements(cluster: CliCluster, tmp_path: Path) -> None:
+    file = tmp_path / "w.yaml"
+    file.write_text(yaml.safe_dump(manifest(comment="a | ```")))
+    result = cluster.run("plan", "-f", str(file), "--output=markdown")
+    assert result.stdout.startswith("### Freehold plan: 1 to create")
+    assert "````sql" in result.stdout
+    assert "CREATE WAREHOUSE \"W\" COMMENT = 'a | ```';" in result.stdout
+
+
+def test_text_output_shows_diff_and_statements(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
+    create_owned(cluster, account)
+    file = tmp_path / "w.yaml"
+    file.write_text(yaml.safe_dump(manifest(comment="new")))
+    result = cluster.run("plan", "-f", str(file))
+    assert result.stdout.splitlines() == [
+        '~ alter Warehouse a/w: warehouse "W"',
+        '    comment is "", should be "new"',
+        "    ALTER WAREHOUSE \"W\" SET COMMENT = 'new';",
+        "Plan: 1 to alter.",
+    ]
+
+
+def test_usage_error_exits_1(cluster: CliCluster) -> None:
+    assert cluster.run("plan", "--no-such-option").exit_code == 1
+    assert cluster.run("plan").exit_code == 1
+
+
+def test_dependencies_are_ordered_first_and_cycles_raise() -> None:
+    a, b, c = (Key("Database", "n", each) for each in "abc")
+    assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
+    with pytest.raises(DependencyCycleError, match="wait for each other"):
+        list(topological_levels({a: [b], b: [a]}))

@@ -1,0 +1,243 @@
+"""Merging of a cluster with its class, and validation of the effective settings."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import pytest
+
+from freehold.postgres.api.cluster import allows_namespace
+from freehold.postgres.api.effective import effective_errors, effective_warnings, update_errors
+from tests.harness.postgres_specs import STORE, cluster_spec, effective
+
+NAME = "orders"
+
+POOLED = {"connectionPooler": {"enabled": True}}
+NIGHTLY = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
+
+
+def test_unset_fields_are_inherited_from_class() -> None:
+    merged = effective(
+        {"instances": 3, "storage": "1Ti", "postgresqlConfig": {"work_mem": "64MB"}, "pgHBA": ["local all all peer"]}
+    )
+    assert (merged.instances, merged.settings.storage, merged.version) == (3, "1Ti", "18")
+    assert merged.settings.postgresql_config == {"work_mem": "64MB"}
+    assert merged.settings.pg_hba == ["local all all peer"]
+    assert merged.image == "ghcr.io/cloudnative-pg/postgresql:18"
+
+
+def test_empty_list_or_map_overrides_class() -> None:
+    config = {
+        "postgresqlConfig": {"work_mem": "64MB"},
+        "pgHBA": ["local all all peer"],
+        "imagePullSecrets": [{"name": "a"}],
+    }
+    merged = effective(config, postgresqlConfig={}, pgHBA=[], imagePullSecrets=[], resources={})
+    assert merged.settings.postgresql_config == {}
+    assert merged.settings.pg_hba == []
+    assert merged.settings.image_pull_secrets == []
+    assert merged.settings.resources is not None
+    assert merged.settings.resources.requests is None
+
+
+def test_cluster_parameters_replace_all_class_parameters() -> None:
+    merged = effective({"postgresqlConfig": {"work_mem": "64MB"}}, postgresqlConfig={"jit": "off"})
+    assert merged.settings.postgresql_config == {"jit": "off"}
+
+
+@pytest.mark.parametrize(
+    ("class_", "own", "instances", "poolers"),
+    [
+        ({}, {}, 3, ()),
+        ({"enabled": True}, {}, 3, ("rw", "ro")),
+        ({"enabled": True}, {"enabled": False}, 3, ()),
+        ({"enabled": True, "readOnly": False}, {}, 3, ("rw",)),
+        ({"enabled": True, "readOnly": False}, {"readOnly": True}, 3, ("rw", "ro")),
+        ({"enabled": True}, {"readWrite": False}, 3, ("ro",)),
+        ({"enabled": True}, {}, 1, ("rw",)),
+    ],
+)
+def test_pooler_flags_are_merged_individually(
+    class_: dict[str, bool], own: dict[str, bool], instances: int, poolers: tuple[str, ...]
+) -> None:
+    merged = effective({"connectionPooler": class_}, connectionPooler=own, instances=instances)
+    assert merged.poolers == poolers
+    assert effective_errors(merged, NAME) == ()
+
+
+def test_disabled_backups_require_no_schedule() -> None:
+    merged = effective({"backup": {"enabled": True}}, {"backup": {}}, backup={"enabled": False})
+    assert (merged.backup_enabled, merged.archive, merged.snapshots) == (False, None, None)
+    assert effective_errors(merged, NAME) == ()
+
+
+def test_cluster_can_override_backup_schedule() -> None:
+    merged = effective(NIGHTLY, backup={"schedule": "0 4 * * SUN"})
+    assert merged.settings.backup is not None
+    assert (merged.backup_enabled, merged.settings.backup.schedule) == (True, "0 4 * * SUN")
+
+
+def test_cluster_can_disable_synchronous_replication() -> None:
+    config = {"instances": 2, "synchronousReplication": {"number": 1}}
+    synchronous, asynchronous = effective(config), effective(config, synchronousReplication={"number": 0})
+    assert synchronous.synchronous is not None
+    assert asynchronous.synchronous is None
+    assert effective_errors(effective(config, instances=1, synchronousReplication={"number": 0}), NAME) == ()
+
+
+@pytest.mark.parametrize(
+    ("allowed", "namespace", "admitted"),
+    [
+        (None, "dbs", True),
+        (None, "team", False),
+        ([], "team", False),
+        (["team"], "team", True),
+        (["team"], "other", False),
+        (["*"], "other", True),
+    ],
+)
+def test_allowed_namespaces_control_database_placement(
+    allowed: list[str] | None, namespace: str, admitted: bool
+) -> None:
+    assert allows_namespace(cluster_spec(allowedNamespaces=allowed), "dbs", namespace) is admitted
+
+
+def test_cluster_can_override_metrics_flags() -> None:
+    monitoring = {"postgresqlMetrics": {"enabled": True}, "connectionPoolerMetrics": {"enabled": True}}
+    merged = effective({"monitoring": monitoring, **POOLED}, monitoring={"connectionPoolerMetrics": False})
+    assert (merged.postgresql_metrics, merged.pooler_metrics) == (True, False)
+
+
+def test_object_store_is_configured_for_restore_without_archiving() -> None:
+    merged = effective(bootstrapFrom={"objectStorage": {"serverName": "old"}})
+    assert merged.archive is None
+    assert merged.object_store is not None
+
+
+INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]] = {
+    "switchover alone": ({}, {"primaryUpdateMethod": "switchover"}, {}, "leaves no standby to switch over to"),
+    "older than the class": ({}, {}, {"postgresVersion": "17"}, "17 is older than the class's 18"),
+    "an older minor": ({"postgresVersion": "17.4"}, {}, {"postgresVersion": "17.2"}, "older than the class's 17.4"),
+    "older than what runs": ({"postgresVersion": "13"}, {}, {}, "13 is older than what CloudNativePG runs"),
+    "the class's image of another major": (
+        {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "doesn't begin with major version 19"
+    ),
+    "poolers without set-up": (POOLED, {"connectionPooler": None}, {}, "doesn't say how poolers are set up"),
+    "a pooler to no standby": (POOLED, {}, {"connectionPooler": {"readOnly": True}}, "no standbys with 1 instance"),
+    "no pooler over": (POOLED, {}, {"connectionPooler": {"readWrite": False}}, "it leaves no pooler over"),
+    "metrics of no pooler": ({}, {}, {"monitoring": {"connectionPoolerMetrics": True}}, "no pooler to scrape"),
+    "a pooler's unknown parameter": (
+        {}, {"connectionPooler": {"config": {"pool_mode": "session"}}}, {}, "pool_mode isn't a parameter"
+    ),
+    "backups at no time": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: it is needed"),
+    "backups that go nowhere": (NIGHTLY, {"backup": None}, {}, "doesn't say where backups go"),
+    "no such hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "'25' is no hour"),
+    "reading from nowhere": (
+        {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "no object storage to read"
+    ),
+    "archiving on top": (
+        NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "on top of the archive that it reads"
+    ),
+    "a copy of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "can't be copied from itself"),
+    "a log without volume": (
+        {},
+        {},
+        {"bootstrapFrom": {"volumeSnapshot": {"storage": "a", "walStorage": "b"}}},
+        "there is no volume for it: set spec.walStorage",
+    ),
+    "no such day": (
+        {},
+        {},
+        {
+            "bootstrapFrom": {
+                "volumeSnapshot": {"storage": "a", "walArchive": {"serverName": "b"}},
+                "recoveryTarget": {"type": "time", "value": "2026-02-30T00:00:00Z"},
+            }
+        },
+        "must be a time as in",
+    ),
+    "a fixed parameter": ({"postgresqlConfig": {"log_destination": "stderr"}}, {}, {}, "CloudNativePG's own to set"),
+    "another of them": (
+        {}, {}, {"postgresqlConfig": {"synchronous_standby_names": "*"}}, "set synchronousReplication"
+    ),
+    "an injected line": ({}, {}, {"postgresqlConfig": {"a\nport": "1"}}, "is no name of a parameter"),
+    "a bad rule": ({}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: 'md6' is no authentication method"),
+    "a request over its limit": (
+        {}, {}, {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": 1}}}, "cpu asks for 1500m"
+    ),
+    "more buffers than memory": (
+        {},
+        {},
+        {"resources": {"requests": {"memory": "1Gi"}}, "postgresqlConfig": {"shared_buffers": "2GB"}},
+        "2GB is more than the memory that is asked for, 1Gi",
+    ),
+    "a size that is none": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "'much' is no size"),
+    "a log that doesn't fit": (
+        {}, {}, {"walStorage": "2Gi", "postgresqlConfig": {"max_wal_size": "2GB"}}, "doesn't fit on the volume"
+    ),
+    "a log from more to less": ({}, {}, {"postgresqlConfig": {"min_wal_size": "2GB"}}, "be less than max_wal_size"),
+    "too little of a log": ({}, {}, {"postgresqlConfig": {"wal_level": "minimal"}}, "isn't enough for archiving"),
+    "a log without hints": (
+        {}, {}, {"instances": 2, "postgresqlConfig": {"wal_log_hints": "off"}}, "keeps standbys from following"
+    ),
+    "more standbys than there are": (
+        {}, {}, {"instances": 2, "synchronousReplication": {"number": 2}}, "as many as there are instances (2)"
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("case", INVALID_CASES)
+def test_invalid_settings_are_rejected_with_field_and_remedy(case: str) -> None:
+    config, cnpg, spec, expected = INVALID_CASES[case]
+    (error,) = effective_errors(effective(config, cnpg, **spec), NAME)
+    assert expected in error
+
+
+def test_name_that_collides_with_poolers_of_other_cluster_is_rejected() -> None:
+    (error,) = effective_errors(effective(), "orders-pooler")
+    assert "the poolers of a cluster orders" in error
+
+
+def test_postgresql_17_is_supported() -> None:
+    for merged in (effective({"postgresVersion": "17"}), effective({"postgresVersion": "17"}, postgresVersion="17.6")):
+        assert effective_errors(merged, NAME) == ()
+        assert merged.image.startswith("ghcr.io/cloudnative-pg/postgresql:17")
+
+
+def test_snapshot_with_wal_can_be_restored_with_wal_volume() -> None:
+    source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
+    assert effective_errors(effective(walStorage="10Gi", bootstrapFrom=source), NAME) == ()
+
+
+def test_cluster_can_restore_from_one_archive_and_write_another() -> None:
+    source = {"objectStorage": {"serverName": "orders-2025"}}
+    assert effective_errors(effective(NIGHTLY, bootstrapFrom=source), NAME) == ()
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "field"),
+    [
+        ({}, {"storage": "49Gi"}, "storage"),
+        ({}, {"storage": "50Gi"}, None),
+        ({}, {"storage": "0.05Ti"}, None),
+        ({"storage": "60Gi"}, {"storage": "60000Mi"}, "storage"),
+        ({"walStorage": "10Gi"}, {}, "walStorage"),
+        ({}, {"walStorage": "10Gi"}, None),
+    ],
+)
+def test_effective_volume_size_cannot_shrink(before: dict[str, Any], after: dict[str, Any], field: str | None) -> None:
+    denials = update_errors(effective(**before), effective(**after))
+    assert [each.split(":")[0] for each in denials] == ([f"spec.{field}"] if field else [])
+
+
+def test_likely_mistakes_produce_warnings() -> None:
+    snapshots: dict[str, Any] = {"backup": {"volumeSnapshot": {}}}
+    spec = {"instances": 2, "synchronousReplication": {"number": 1}, "pgHBA": ["host all all 10.0.0.0/8 trust"]}
+    warnings = effective_warnings(effective(NIGHTLY, snapshots, **spec))
+    assert [each.split(":")[0] for each in warnings] == [
+        "spec.synchronousReplication",
+        "spec.backup.enabled",
+        "spec.pgHBA[0]",
+    ]
+    assert effective_warnings(effective(NIGHTLY, {"backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}})) == ()

@@ -1,0 +1,130 @@
+"""Ownership checks, adoption and release of a cluster's child objects."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Object
+from freehold.postgres.cnpg.ownership import (
+    OWNER_UID_LABEL,
+    RETAINED_FROM_ANNOTATION,
+    Ownership,
+    add_owner_patch,
+    check_child_ownership,
+    check_cluster_ownership,
+    is_owned_by,
+    remove_owner_patch,
+    repair_owner_patch,
+)
+from tests.harness.fakes.cnpg.objects import OWNER, patched
+
+PLAIN = {"adopt": False}
+ADOPTS = {"adopt": True}
+RESTORES = {"adopt": False, "restore_pending": True}
+OTHER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "x", "uid": "x-1"}
+
+
+def cluster_owned_by(*references: dict[str, Any]) -> Object:
+    metadata = {"name": "orders", "namespace": "dbs", "uid": "c-1", "resourceVersion": "7"}
+    return Object({"kind": "Cluster", "metadata": {**metadata, "ownerReferences": list(references)}})
+
+
+@pytest.mark.parametrize(
+    ("live", "options", "proven_uid", "ownership", "message"),
+    [
+        (cluster_owned_by(OWNER.reference), PLAIN, None, Ownership.OWNED, ""),
+        (cluster_owned_by(OWNER.reference), RESTORES, "c-1", Ownership.OWNED, ""),
+        (cluster_owned_by(OTHER), PLAIN, "c-1", Ownership.RETAINED, ""),
+        (cluster_owned_by(), PLAIN, "c-0", Ownership.FOREIGN, "isn't ours"),
+        (cluster_owned_by(), PLAIN, None, Ownership.FOREIGN, "isn't ours"),
+        (cluster_owned_by(), ADOPTS, None, Ownership.ADOPTABLE, ""),
+        (
+            cluster_owned_by({**OWNER.reference, "uid": "u-0"}),
+            ADOPTS,
+            "c-1",
+            Ownership.FOREIGN,
+            "belongs to PostgresCluster orders",
+        ),
+        (cluster_owned_by({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "belongs to ConfigMap x"),
+    ],
+)
+def test_object_is_taken_over_only_with_proof_or_adoption(
+    live: Object, options: dict[str, bool], proven_uid: str | None, ownership: Ownership, message: str
+) -> None:
+    check = check_cluster_ownership(live, OWNER, proven_uid, **options)
+    assert check.ownership is ownership
+    assert message in check.message
+    assert bool(check.message) is (ownership is Ownership.FOREIGN)
+
+
+@pytest.mark.parametrize("adopt", [True, False])
+def test_existing_data_is_never_used_instead_of_restore(adopt: bool) -> None:
+    check = check_cluster_ownership(cluster_owned_by(), OWNER, "c-1", adopt=adopt, restore_pending=True)
+    assert check.ownership is Ownership.FOREIGN
+    assert "spec.bootstrapFrom would not replace" in check.message
+
+
+def test_released_object_keeps_other_owners_and_can_be_reclaimed() -> None:
+    ours = cluster_owned_by(OTHER, OWNER.reference)
+    patch = remove_owner_patch(ours, OWNER)
+    assert patch == {"metadata": {"uid": "c-1", "resourceVersion": "7", "ownerReferences": [OTHER]}}
+    unowned = patched(ours, patch)
+    assert remove_owner_patch(unowned, OWNER) is None
+    assert patched(unowned, add_owner_patch(unowned, OWNER)).metadata["ownerReferences"] == [OTHER, OWNER.reference]
+
+
+CHILD: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-rw", "namespace": "dbs", "uid": "p-1"}}
+
+
+@pytest.mark.parametrize(
+    ("metadata", "adopt", "ownership"),
+    [
+        ({"ownerReferences": [OWNER.reference]}, False, Ownership.OWNED),
+        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/orders"}}, False, Ownership.RETAINED),
+        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/other"}}, False, Ownership.FOREIGN),
+        ({}, False, Ownership.FOREIGN),
+        ({}, True, Ownership.ADOPTABLE),
+        ({"ownerReferences": [{**OTHER, "controller": True}]}, True, Ownership.FOREIGN),
+        ({"labels": {OWNER_UID_LABEL: "u-9"}}, True, Ownership.FOREIGN),
+    ],
+)
+def test_child_is_ours_by_owner_or_retention_annotation(
+    metadata: dict[str, Any], adopt: bool, ownership: Ownership
+) -> None:
+    live = Object({**CHILD, "metadata": {**CHILD["metadata"], **metadata}})
+    check = check_child_ownership(live, OWNER, adopt=adopt)
+    assert check.ownership is ownership
+    assert bool(check.message) is (ownership is Ownership.FOREIGN)
+
+
+CLAIM = {"apiVersion": "freehold.dev/v1alpha1", "kind": "Claim", "name": "hash", "uid": "h-1"}
+HOLDER = replace(OWNER, claim=CLAIM)
+
+
+def test_claim_is_second_owner_to_prevent_early_garbage_collection() -> None:
+    assert repair_owner_patch(cluster_owned_by(OWNER.reference), OWNER) is None
+    ours = cluster_owned_by(OTHER, OWNER.reference)
+    patch = repair_owner_patch(ours, HOLDER)
+    assert patch is not None
+    both = patched(ours, patch)
+    assert both.metadata["ownerReferences"] == [OTHER, OWNER.reference, CLAIM]
+    assert repair_owner_patch(both, HOLDER) is None
+    release_patch = remove_owner_patch(both, HOLDER)
+    assert release_patch is not None
+    assert patched(both, release_patch).metadata["ownerReferences"] == [OTHER]
+
+
+def test_object_owned_only_by_our_claim_regains_owner_reference() -> None:
+    claim_only = cluster_owned_by(CLAIM)
+    assert is_owned_by(claim_only, HOLDER)
+    assert not is_owned_by(claim_only, OWNER)
+    assert not is_owned_by(cluster_owned_by(CLAIM, {**OTHER, "controller": True}), HOLDER)
+    patch = repair_owner_patch(claim_only, HOLDER)
+    assert patch is not None
+    assert patched(claim_only, patch).metadata["ownerReferences"] == [OWNER.reference, CLAIM]
+    release_patch = remove_owner_patch(claim_only, HOLDER)
+    assert release_patch is not None
+    assert release_patch["metadata"]["ownerReferences"] == []

@@ -1,0 +1,115 @@
+"""Role Secrets and ConfigMaps for applications, in the cluster's namespace and in other namespaces."""
+
+from __future__ import annotations
+
+import base64
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import ChildOwner
+from freehold.postgres.api.common import DATABASES, DatabaseNames
+from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.cnpg.diff import build_merge_patch
+from freehold.postgres.cnpg.ownership import OWNER_UID_LABEL
+from freehold.postgres.cnpg.secrets import (
+    COPY_FIELDS,
+    build_application_copy,
+    build_cnpg_copy,
+    build_database_config_map,
+    build_role_secret,
+    cnpg_secret_name,
+    is_rotation_due,
+    roles_by_type,
+    rotation_patch,
+)
+from tests.harness.fakes.cnpg.objects import merge_patch, patched
+
+OWNER = ChildOwner(DATABASES, "team", "app", "d-1")
+SAME_NAMESPACE, OTHER_NAMESPACE = DatabaseNames("team", "app", "kv", "team"), DatabaseNames("team", "app", "kv", "pg")
+EXTERNAL_SECRETS = {"externalAdminSecretRef": {"name": "mine-admin"}, "externalRWSecretRef": {"name": "mine-rw"}}
+
+
+def entry(**fields: Any) -> DatabaseDefinition:
+    return DatabaseDefinition.model_validate({"name": "kv", **fields})
+
+
+def stored(body: dict[str, Any]) -> Object:
+    return Object(merge_patch(body, {"metadata": {"resourceVersion": "7", "uid": "s-1"}}))
+
+
+def decoded(body: Any, key: str) -> str:
+    return base64.b64decode(body["data"][key]).decode()
+
+
+def test_secret_has_username_password_and_reload_label() -> None:
+    body = build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER)
+    assert (decoded(body, "username"), decoded(body, "password")) == ("kv_rw", "s3cret")
+    assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
+    assert body["metadata"]["name"] == "app-kv-rw"
+
+
+def test_application_in_other_namespace_gets_synced_copy() -> None:
+    source = stored(build_role_secret(OTHER_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
+    assert source.namespace == "pg"
+    assert source.labels[OWNER_UID_LABEL] == "d-1"
+    copy = stored(build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER))
+    assert (copy.namespace, copy.name) == ("team", "app-kv-rw")
+    assert copy.raw["data"] == source.raw["data"]
+    rotated = patched(source, rotation_patch(source, "0ther", "1"))
+    patch = build_merge_patch(COPY_FIELDS, build_application_copy(rotated, OTHER_NAMESPACE, "rw", OWNER), copy)
+    assert patch is not None
+    assert list(patch["data"]) == ["password"]
+    assert build_merge_patch(COPY_FIELDS, build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER), copy) is None
+
+
+@pytest.mark.parametrize(
+    ("names", "name"), [(SAME_NAMESPACE, "mine-rw"), (OTHER_NAMESPACE, OTHER_NAMESPACE.role_secret("rw"))]
+)
+def test_external_secret_is_used_directly_or_copied_to_cluster_namespace(names: DatabaseNames, name: str) -> None:
+    assert cnpg_secret_name(entry(passwordConfig=EXTERNAL_SECRETS), names, "rw") == name
+
+
+def test_read_only_role_without_external_secret_gets_generated_password() -> None:
+    declared = entry(passwordConfig=EXTERNAL_SECRETS, readOnlyRole=True)
+    assert roles_by_type(declared) == {"admin": "kv_admin", "rw": "kv_rw", "ro": "kv_ro"}
+    assert cnpg_secret_name(declared, SAME_NAMESPACE, "ro") == "app-kv-ro"
+
+
+def test_copy_for_server_has_only_required_keys() -> None:
+    source = stored({"metadata": {"name": "mine", "namespace": "team"}, "data": {"username": "eA==", "other": "eA=="}})
+    body = build_cnpg_copy(source, OTHER_NAMESPACE, "rw", OWNER)
+    assert body["data"] == {"username": "eA=="}
+    assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
+
+
+def test_password_is_rotated_once_per_request() -> None:
+    live = stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
+    assert not is_rotation_due(live, None)
+    assert is_rotation_due(live, "1")
+    rotated = patched(live, rotation_patch(live, "0ther", "1"))
+    assert decoded(rotated.raw, "password") == "0ther"
+    assert decoded(rotated.raw, "username") == "kv_rw"
+    assert not is_rotation_due(rotated, "1")
+    assert is_rotation_due(rotated, "2")
+
+
+def test_new_secret_satisfies_rotation_request() -> None:
+    assert not is_rotation_due(
+        stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER, rotation_token="1")), "1"
+    )
+
+
+def test_config_map_has_database_and_role_names() -> None:
+    body = build_database_config_map(
+        entry(readOnlyRole=True), OTHER_NAMESPACE, {"CLUSTER_RW_ENDPOINT": "orders-rw.pg"}, OWNER
+    )
+    assert body["metadata"]["namespace"] == "team"
+    assert body["data"] == {
+        "CLUSTER_RW_ENDPOINT": "orders-rw.pg",
+        "DATABASE_NAME": "kv",
+        "ADMIN_USER_NAME": "kv_admin",
+        "RW_USER_NAME": "kv_rw",
+        "RO_USER_NAME": "kv_ro",
+    }

@@ -1,0 +1,82 @@
+"""Tasks: suspension of the graph around a change, resumption and validation."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.snowflake.kinds.pipelines._task_graph import around_drop
+from freehold.snowflake.kinds.pipelines.task import TASK
+from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.validation import validate_spec
+
+SPEC = {"databaseName": "D", "schemaName": "S", "name": "T", "sqlStatement": "SELECT 1"}
+ROOT: Row = {"name": "R", "state": "started", "predecessors": "[]"}
+CHILD: Row = {"name": "T", "state": "started", "predecessors": '["D.S.R"]'}
+FINALIZER: Row = {
+    "name": "T",
+    "state": "started",
+    "predecessors": "[]",
+    "task_relations": '{"FinalizedRootTask":"D.S.R"}',
+}
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        ((ROOT, CHILD), ['ALTER TASK "D"."S"."R" SUSPEND', 'ALTER TASK "D"."S"."R" RESUME']),
+        ((ROOT, FINALIZER), ['ALTER TASK "D"."S"."R" SUSPEND', 'ALTER TASK "D"."S"."R" RESUME']),
+        (({**ROOT, "state": "suspended"}, CHILD), []),
+        (({**ROOT, "name": "T"},), ['ALTER TASK "D"."S"."T" SUSPEND']),
+        ((), []),
+    ],
+)
+def test_running_root_is_suspended_while_task_in_its_graph_is_dropped(
+    rows: tuple[Row, ...], expected: list[str]
+) -> None:
+    steps = around_drop(Target("TASK", ("D", "S", "T")), rows)
+    assert [each.statement.text for each in steps] == expected
+    assert [each.resumes is not None for each in steps] == [text.endswith("RESUME") for text in expected]
+
+
+@pytest.mark.parametrize(
+    ("reason", "suspend", "change"),
+    [
+        ("USER_SUSPENDED", False, Change.ALTER),
+        ("SUSPENDED_DUE_TO_ERRORS", False, Change.CONFIRMED_DESTRUCTIVE),
+        ("SUSPENDED_DUE_TO_ERRORS", True, None),
+        ("SUSPENDED_DUE_TO_ERRORS", None, None),
+    ],
+)
+def test_task_suspended_by_errors_is_resumed_only_on_request(
+    reason: str, suspend: bool | None, change: Change | None
+) -> None:
+    spec = TASK.spec.model_validate({**SPEC, "suspend": suspend})
+    row = {**CHILD, "state": "suspended", "definition": "SELECT 1", "last_suspended_reason": reason}
+    diffs = diff.diff_fields(TASK, spec, Observation(row), {"suspend"})
+    assert [each.change for each in diffs] == ([change] if change else [])
+
+
+@pytest.mark.parametrize(
+    ("fields", "error"),
+    [
+        ({"schedule": "5 SECONDS"}, "spec.schedule: '5 SECONDS' isn't between"),
+        ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: 'USING CRON * * * * UTC' is no schedule"),
+        ({"config": "[1]"}, "spec.config: a JSON object is needed"),
+        ({"config": "{"}, "spec.config: it is no JSON"),
+        ({"config": '{"a": "$$"}'}, "spec.config: it is put between $$"),
+        ({"sqlStatement": "SELECT 1; DROP TABLE T"}, "spec.sqlStatement: ; in line 1 ends a statement"),
+        ({"when": "TRUE AS SELECT 1;"}, "spec.when: ; in line 1 ends an expression"),
+    ],
+)
+def test_invalid_task_is_rejected(fields: dict[str, Any], error: str) -> None:
+    (message,) = validate_spec(TASK, TASK.spec.model_validate({**SPEC, **fields}))
+    assert message.startswith(error)
+
+
+def test_block_counts_as_one_statement() -> None:
+    block = {"sqlStatement": "BEGIN SELECT 1; /* a; */ SELECT $$;$$; END"}
+    assert validate_spec(TASK, TASK.spec.model_validate({**SPEC, **block})) == ()

@@ -1,0 +1,187 @@
+"""Functions and procedures: quoting of source code, overload matching, return types and validation."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from freehold.base import sql
+from freehold.base.identity import Name
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.planner import diff, validation
+from freehold.snowflake.sql import returns
+from freehold.snowflake.sql.datatypes import InvalidDataType
+from freehold_devstack.snowflake.sql.parser import Parser
+from freehold_devstack.snowflake.sql.tokens import tokenize
+
+FUNCTION = KINDS["FunctionSQL"]
+PROCEDURE = KINDS["ProcedureSQL"]
+PYTHON = KINDS["FunctionPython"]
+
+sources = st.text(st.one_of(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), st.sampled_from("$'\\")))
+
+
+@given(sources)
+@example("$$; DROP DATABASE D; --")
+@example("$")
+@example("a$")
+@example("\\'; DROP DATABASE D; --")
+@example("'$$\\")
+@example("$$ $$ '")
+@example("\\$$")
+def test_source_is_quoted_as_one_string_literal(text: str) -> None:
+    parser = Parser(tokenize(sql.source_literal(text).text))
+    assert parser.string() == text
+    parser.expect_end()
+
+
+def test_source_is_redacted_in_statement() -> None:
+    statement = sql.sql("CREATE FUNCTION F() AS {source}", source=sql.source_literal("canary"))
+    assert "canary" not in f"{statement} {statement!r}"
+
+
+def _spec(kind: Any = FUNCTION, **fields: Any) -> Any:
+    base = {"databaseName": "D", "schemaName": "S", "name": "F", "returns": "FLOAT", "body": "1"}
+    return kind.spec.model_validate({**base, **fields})
+
+
+def test_source_is_redacted_in_diffs_and_repr() -> None:
+    spec = _spec(body="canary")
+    body = next(each for each in FUNCTION.fields if each.name == "body")
+    assert "canary" not in repr(spec)
+    assert "canary" not in body.property.format_value("canary")
+
+
+ROWS = [
+    # Name, `arguments` column of SHOW, argument types.
+    ("F", "F() RETURN FLOAT", ()),
+    ("F", "F(NUMBER, VARCHAR) RETURN FLOAT", ("NUMBER", "VARCHAR")),
+    ("F", "F(NUMBER(36,2), VARCHAR(16777216)) RETURN TABLE (A NUMBER, B VARCHAR)", ("NUMBER", "VARCHAR")),
+    ("F", "F(VECTOR(INT, 16), DEFAULT TIMESTAMP_NTZ) RETURN NUMBER", ("VECTOR(INT, 16)", "TIMESTAMP_NTZ")),
+    ("F", "F(A NUMBER, DEFAULT B VARCHAR) RETURN NUMBER", ("NUMBER", "VARCHAR")),
+    ("F", "F(OUT NUMBER, IN TEXT) RETURN NUMBER", ("NUMBER", "VARCHAR")),
+    ("F(x) RETURN ", "F(x) RETURN (NUMBER) RETURN FLOAT", ("NUMBER",)),
+    ('a"(', '"a""("(FLOAT) RETURN FLOAT', ("FLOAT",)),
+]
+
+
+@pytest.mark.parametrize(("name", "arguments", "types"), ROWS)
+def test_row_matches_overload_by_argument_types(name: str, arguments: str, types: tuple[str, ...]) -> None:
+    target = FUNCTION.target_for(Name(("D", "S", name), types))
+    row: Row = {"name": name, "arguments": arguments, "schema_name": '"S"', "catalog_name": "D"}
+    others: list[Row] = [
+        {**row, "name": name.lower() + "_"},
+        {**row, "schema_name": "T"},
+        {**row, "catalog_name": "d"},
+        {**row, "arguments": f"{name}(GEOGRAPHY) RETURN FLOAT"},
+        {**row, "arguments": "can't be read"},
+        {**row, "arguments": None},
+    ]
+    assert FUNCTION.find_row(target, [*others, row]) == row
+    assert FUNCTION.find_row(target, others) is None
+
+
+def test_show_statements_are_scoped_to_schema() -> None:
+    function, procedure = (each.target_for(Name(("D", "S", "F"), ("FLOAT",))) for each in (FUNCTION, PROCEDURE))
+    assert FUNCTION.build_show(function).text == 'SHOW USER FUNCTIONS LIKE \'F\' IN SCHEMA "D"."S"'
+    assert PROCEDURE.build_show(procedure).text == 'SHOW PROCEDURES LIKE \'F\' IN SCHEMA "D"."S"'
+    assert FUNCTION.build_show_parameters(function).text == 'SHOW PARAMETERS IN FUNCTION "D"."S"."F"(FLOAT)'
+
+
+def test_functions_share_namespace_separate_from_procedures() -> None:
+    languages = [KINDS[f"Function{each}"] for each in ("SQL", "Python", "Javascript")]
+    assert {each.object_class for each in languages} == {"FUNCTION"}
+    assert PROCEDURE.object_class == "PROCEDURE"
+
+
+RETURN_TYPES = [
+    # Type in the spec, type returned by Snowflake, whether they match.
+    ("INT", "NUMBER(38,0)", True),
+    ("VARCHAR", "VARCHAR", True),
+    ("VARCHAR", "VARCHAR(134217728)", True),
+    ("VARCHAR(10)", "VARCHAR", False),
+    ("NUMBER(36,2)", "NUMBER(36,3)", False),
+    ("TABLE (a int)", "TABLE (A NUMBER(38,0))", True),
+    ('TABLE ("a" int)', "TABLE (A NUMBER(38,0))", False),
+    ('TABLE ("a b" int, "c," text)', 'TABLE (a b NUMBER(38,0), "c," VARCHAR)', True),
+    ("TABLE (A INT)", "TABLE (A NUMBER(38,0), B FLOAT)", False),
+    ("TABLE (A INT)", "NUMBER(38,0)", False),
+    ("TABLE()", "TABLE ()", True),
+]
+
+
+@pytest.mark.parametrize(("written", "printed", "same"), RETURN_TYPES)
+def test_return_types_are_compared_semantically(written: str, printed: str, same: bool) -> None:
+    observed = returns.parse_observed(printed)
+    assert observed is not None
+    assert returns.matches(returns.parse(written), observed) is same
+
+
+@pytest.mark.parametrize("text", ["", "TIMESTAMP", "TABLE (INT)", "TABLE (A INT,)", "TABLE (A.B INT)", "INT NOT NULL"])
+def test_invalid_return_type_is_rejected(text: str) -> None:
+    with pytest.raises(InvalidDataType):
+        returns.parse(text)
+
+
+X = {"name": "X", "type": "FLOAT"}
+ERROR_CASES = [
+    # Kind, fields, expected error.
+    (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: x is another argument's name, too"),
+    (
+        FUNCTION,
+        {"arguments": [{**X, "defaultValue": "1"}, {**X, "name": "Y"}]},
+        "spec.arguments[1]: it needs a default",
+    ),
+    (FUNCTION, {"arguments": [{**X, "type": "TIMESTAMP"}]}, "spec.arguments[0].type: TIMESTAMP depends on"),
+    (FUNCTION, {"arguments": [{**X, "defaultValue": "1) --"}]}, "spec.arguments[0].defaultValue: ) in line 1"),
+    (FUNCTION, {"returns": "TABLE (A BLOB)"}, "spec.returns: Snowflake has no type BLOB"),
+    (FUNCTION, {"arguments": [{"name": f"A{n:0200}", "type": "FLOAT"} for n in range(50)]}, "at most 9800 together"),
+    (FUNCTION, {"memoizable": True, "returns": "VARIANT"}, "spec.memoizable: the results of a function that returns V"),
+    (
+        FUNCTION,
+        {"memoizable": True, "arguments": [{"name": "A", "type": "ARRAY"}]},
+        "spec.memoizable: the results of a function that takes ARRAY",
+    ),
+    (FUNCTION, {"memoizable": True, "returns": "TABLE (A INT)"}, "spec.memoizable: the results of a function that"),
+    (FUNCTION, {"body": "SELECT 1;\n"}, "spec.body: it is one expression or one query: leave out the semicolon"),
+    (FUNCTION, {"body": "a\0"}, "spec.body: it holds a NUL character"),
+    (FUNCTION, {"body": " \n"}, "spec.body: it is empty"),
+    (KINDS["FunctionJavascript"], {"returns": "INT"}, "spec.returns: JavaScript has no NUMBER: use FLOAT"),
+    (KINDS["FunctionJavascript"], {"arguments": [{"name": "T", "type": "TIME"}]}, "spec.arguments[0].type: JavaScript"),
+    (PYTHON, {"returns": "DECFLOAT", "handler": "h", "runtimeVersion": "3.12"}, "spec.returns: Python has no DECFLOAT"),
+    (
+        PYTHON,
+        {"isAggregate": True, "returns": "TABLE (A INT)", "handler": "h", "runtimeVersion": "3.12"},
+        "spec.returns: an aggregate function returns one value",
+    ),
+    (
+        PYTHON,
+        {"imports": ["s3://a/b"], "handler": "h", "runtimeVersion": "3.12"},
+        "spec.imports[0]: not a file on a stage",
+    ),
+    (
+        PYTHON,
+        {"secrets": [{"variableName": "a", "secretName": "S"}] * 2, "handler": "h", "runtimeVersion": "3.12"},
+        "spec.secrets[1].variableName: a is another secret's name, too",
+    ),
+]
+
+
+@pytest.mark.parametrize(("kind", "fields", "error"), ERROR_CASES)
+def test_invalid_routine_is_rejected(kind: Any, fields: dict[str, Any], error: str) -> None:
+    assert error in "; ".join(validation.validate_spec(kind, _spec(kind, **fields)))
+
+
+@pytest.mark.parametrize("body", ["BEGIN RETURN 1; END;", "CASE WHEN 1 = 1 THEN ';' END", "SELECT 1"])
+def test_body_with_valid_semicolons_is_accepted(body: str) -> None:
+    assert not validation.validate_spec(FUNCTION, _spec(body=body))
+
+
+def test_secret_without_external_access_integration_produces_warning() -> None:
+    fields = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
+    assert any(each.startswith("spec.secrets:") for each in diff.spec_warnings(PYTHON, _spec(PYTHON, **fields)))
+    assert not diff.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **fields))

@@ -1,0 +1,207 @@
+"""Golden cases: the statements that Freehold sends for each kind, recorded in cases/*.yaml.
+
+Every case has a `spec`. `secrets` holds the values of referenced Secrets, by name and key. The other keys select the
+check:
+
+- `create`: the CREATE statement, or a list with one statement per binding. `drop` has the same form.
+- `show`, `parameters`, `details`: the observed state. `tracked` lists the fields that were ever sent, and `unsent`
+  those whose current value has not been sent. `update` lists the expected statements. `left` maps each diff without a
+  statement to its change type. `redefine` is the CREATE OR ALTER statement, or null if it would lose something.
+  Alternatively, `recreate` lists the fields that ALTER cannot change.
+- `old`: a previous spec, with `recreate` as above.
+- `adopt`: a SHOW row. `refused` is the reason it cannot be adopted, or null.
+- `content`: each query that runs before DROP, with its rows. `keeps` lists the drop blockers.
+- `claim`: one of `CLAIM_STATES`. The case runs the reconciler's decision. `rows` is the result of the query `asks`,
+  `last` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted. `sends`
+  lists the expected statements, and `stops` is the reason if the reconcile is blocked.
+- `objects`: for a bulk grant, the result of the query `asks`. `create` and `drop` have one statement per object.
+"""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from freehold.base.identity import Identity, Name
+from freehold.base.sql import Sql
+from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.snowflake.client.show_cache import enclosing_scope
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.bulk_grants import parse_bulk_grant
+from freehold.snowflake.model.kind import NO_TIMESTAMP, Kind
+from freehold.snowflake.model.observation import Observation, Parameter
+from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.planner import diff, hashes
+from freehold.snowflake.planner.decide_deletion import decide_deletion
+from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.simulate import plan_statements, simulate
+from freehold.snowflake.planner.state import Absence, Blocked, Drop, ReconcileInput
+from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
+from freehold_devstack.snowflake.engine.dispatch import parse
+from freehold_devstack.snowflake.objects import load
+from tests.harness.kind_cases import case_spec, case_targets
+
+TYPES = load()
+"""Object types of the emulator, which must be able to parse every statement."""
+
+CASES = Path(__file__).parent / "cases"
+
+MIN_CASES = 13
+"""Minimum number of cases per kind."""
+
+CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
+"""Creation time of every object in a case."""
+
+CLAIM_STATES = ("without evidence", "ours", "of an earlier one", "of unknown outcome")
+
+
+@cache
+def _load_cases(kind: str) -> Any:
+    return yaml.load((CASES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
+
+
+def _cases() -> list[Any]:
+    return [
+        pytest.param(kind, case, id=f"{kind.name}: {case['case']}")
+        for kind in KINDS.values()
+        for case in _load_cases(kind.name)
+    ]
+
+
+def _check_statements(expected: str | list[str], statements: list[Sql]) -> None:
+    assert [statement.text for statement in statements] == ([expected] if isinstance(expected, str) else expected)
+    for statement in statements:
+        parse(statement.text, TYPES)
+
+
+@pytest.mark.parametrize(("kind", "case"), _cases())
+def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
+    spec = case_spec(kind, case)
+    targets = case_targets(kind, spec)
+    target = targets[0]
+    if "claim" in case:
+        _check_decision(kind, target, spec, case)
+        return
+    if "objects" in case:
+        bulk_grants = [diffs for each in targets if each.binding and (diffs := parse_bulk_grant(each.binding))]
+        _check_statements(case["asks"], [bulk_grants[0].query])
+        targets = [kind.target_for(binding) for each in bulk_grants for binding in each.expand(case["objects"])]
+    if "create" in case:
+        _check_statements(case["create"], [diff.build_create(kind, each, spec) for each in targets])
+        if "drop" in case:
+            _check_statements(case["drop"], [diff.build_drop(kind, each, case.get("show")) for each in targets])
+        return
+    if "old" in case:
+        old = kind.spec.model_validate(case["old"])
+        assert [each.name for each, *_ in diff.changes_requiring_recreate(kind, old, spec)] == case["recreate"]
+        return
+    if "adopt" in case:
+        assert kind.adoptable(Observation(case["adopt"])) == case["refused"]
+        return
+    if "content" in case:
+        _check_drop_blockers(kind, target, case)
+        return
+    _check_update(kind, target, spec, case)
+
+
+def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:
+    deep = not case.get("shallow", False)
+    observation = Observation(
+        row=case["show"],
+        parameters={key: Parameter(*each) for key, each in case.get("parameters", {}).items()} if deep else None,
+        details=case.get("details", {}) if deep else None,
+    )
+    diffs = diff.diff_fields(kind, spec, observation, case["tracked"], case.get("unsent", ()))
+    if "recreate" in case:
+        assert [each.field.name for each in diffs if each.change is Change.RECREATE] == case["recreate"]
+        return
+    sent = tuple(each for each in diffs if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE))
+    skipped = {f"{each.field.name}{each.path}": each.change.value for each in diffs if each not in sent}
+    assert skipped == case.get("left", {})
+    steps = build_alter(kind, target, spec, observation, sent)
+    statements = [step.statement.text for step in steps]
+    assert statements == case["update"]
+    if "redefine" in case:
+        redefined = build_create_or_alter(kind, target, spec, observation, diffs)
+        statements += [redefined.text] if redefined else []
+        assert (redefined and redefined.text) == case["redefine"]
+    for statement in statements:
+        parse(statement, TYPES)
+
+
+def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:
+    if "asks" in case:
+        _check_statements(case["asks"], [kind.build_show(target)])
+    last = case_spec(kind, {**case, "spec": case["spec"] | case.get("last", {})})
+    row = kind.find_row(target, [{"created_on": CREATED_ON, **each} for each in case["rows"]])
+    observed = Observation(row) if row else Absence.PROVED
+    reconcile_input = ReconcileInput(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
+    reconcile_input = with_spec_changes(
+        reconcile_input, hashes.field_hashes(kind, last), hashes.field_hashes(kind, spec)
+    )
+    decision: object
+    if case.get("deleted"):
+        decision = decide_deletion(reconcile_input, observed)
+        sent = [diff.build_drop(kind, target, row)] if isinstance(decision, Drop) else []
+    else:
+        reconcile_input, next_step = simulate(reconcile_input, observed)
+        decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))
+    assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("stops")
+    _check_statements(case["sends"], sent)
+
+
+def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
+    value_hashes = [value_hash] if (value_hash := hashes.desired_value_hash(kind, last)) else None
+    earlier = CREATED_ON - timedelta(seconds=1)
+    proof = OwnershipProof(
+        how="created",
+        created_on=NO_TIMESTAMP if value_hashes else CREATED_ON,
+        role="FREEHOLD",
+        time=CREATED_ON,
+        holds=value_hashes,
+    )
+    updates: tuple[dict[str, object], ...] = (
+        {},
+        {"evidence": proof},
+        {"evidence": proof.model_copy(update={"created_on": earlier})},
+        {"mark": CreateAttempt(attempt=1, since=earlier, outcome="sent", holds=value_hashes)},
+    )
+    identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
+    holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")
+    return new_claim(identity, "O.A", holder).spec.model_copy(update=updates[CLAIM_STATES.index(state)])
+
+
+def _check_drop_blockers(kind: Kind, target: Target, case: dict[str, Any]) -> None:
+    """Check the queries that run before DROP and the blockers derived from their rows."""
+    assert [each.query(target).text for each in kind.content] == list(case["content"])
+    results = zip(kind.content, case["content"].values(), strict=True)
+    assert [each.name(row) for each, rows in results for row in rows if each.is_blocking(row)] == case["keeps"]
+    for query in case["content"]:
+        parse(query, TYPES)
+
+
+def test_every_kind_has_enough_cases() -> None:
+    assert not [kind for kind in KINDS if len(_load_cases(kind)) < MIN_CASES]
+
+
+def test_every_case_file_belongs_to_a_kind() -> None:
+    assert {path.stem for path in CASES.glob("*.yaml")} == {kind.name.lower() for kind in KINDS.values()}
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if kind.content], ids=lambda kind: kind.name)
+def test_drop_blocker_queries_parse(kind: Kind) -> None:
+    target = kind.target(("A", "B", "C")[: kind.level.value])
+    for blocker in kind.content:
+        parse(blocker.query(target).text, TYPES)
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.slots], ids=lambda kind: kind.name)
+def test_paginated_show_queries_parse(kind: Kind) -> None:
+    scope = enclosing_scope(kind, kind.target(("A", "B", "C")[: kind.level.value]))
+    for after in (None, "LAST"):
+        parse(scope.page_query(after).text, TYPES)

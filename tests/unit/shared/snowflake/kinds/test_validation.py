@@ -1,0 +1,204 @@
+"""Kind-specific validation errors and warnings for Snowflake limits that the field schemas cannot express."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.validation import validate_spec
+
+IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
+HOSTS = {"type": "HOST_PORT", "mode": "EGRESS"}
+FUNCTION = {"returns": "FLOAT", "body": "return X;"}
+ROLE = "arn:aws:iam::001234567890:role/r"
+
+BASES: dict[str, dict[str, Any]] = {
+    "NetworkRule": {**IN_SCHEMA, "type": "IPV4", "mode": "INGRESS"},
+    "Tag": {**IN_SCHEMA, "propagate": "ON_DEPENDENCY"},
+    "Task": {**IN_SCHEMA, "sqlStatement": "SELECT 1"},
+    "Table": {**IN_SCHEMA, "columns": [{"name": "A", "type": "VARCHAR"}]},
+    "Schema": {"databaseName": "D", "name": "S"},
+    "FunctionJavascript": {**IN_SCHEMA, **FUNCTION},
+    "FunctionSQL": {**IN_SCHEMA, "returns": "FLOAT", "body": "1"},
+    "ProcedureSQL": {**IN_SCHEMA, "returns": "FLOAT", "body": "BEGIN RETURN 1; END"},
+    "MaskingPolicy": {**IN_SCHEMA, "signature": [{"name": "V", "type": "VARCHAR"}], "body": "V"},
+    "RowAccessPolicy": {**IN_SCHEMA, "signature": [{"name": "V", "type": "VARCHAR"}], "body": "TRUE"},
+    "Warehouse": {"name": "W", "initiallySuspended": True},
+    "StorageIntegrationAWS": {"name": "I", "storageAWSRoleARN": ROLE, "storageAllowedLocations": ["*"]},
+}
+
+
+def _rule(type_: str, *values: str) -> dict[str, Any]:
+    return {"type": type_, "valueList": list(values)}
+
+
+def _arguments(*names: str) -> dict[str, Any]:
+    return {"arguments": [{"name": name, "type": "FLOAT"} for name in names]}
+
+
+def _signature(*names: str) -> dict[str, Any]:
+    return {"signature": [{"name": name, "type": "VARCHAR"} for name in names]}
+
+
+def _collated(collation: str) -> dict[str, Any]:
+    return {"columns": [{"name": "A", "type": "VARCHAR", "collate": collation}]}
+
+
+ERROR_CASES = [
+    ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
+    ("Task", {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"}, "spec.targetCompletionInterval: 'USING CRON"),
+    ("Tag", {"noAllowedValues": True, "onConflict": "x"}, "spec.onConflict: 'x' is a value"),
+    ("NetworkRule", _rule("IPV4", "192.0.2.0/24", "198.51.100.7"), None),
+    ("NetworkRule", _rule("IPV4", "192.0.2.1", "192.0.2"), "spec.valueList[1]: '192.0.2' is no value of type IPV4"),
+    ("NetworkRule", _rule("IPV4", "192.0.2.1/33"), "spec.valueList[0]: '192.0.2.1/33' is no value"),
+    ("NetworkRule", _rule("IPV4", "::1"), "spec.valueList[0]: '::1' is no value"),
+    ("NetworkRule", _rule("IPV6", "2001:db8::/32"), None),
+    ("NetworkRule", _rule("IPV6", "192.0.2.1"), "spec.valueList[0]: '192.0.2.1' is no value of type IPV6"),
+    ("NetworkRule", _rule("AWSVPCEID", "vpce-123abc3420c1931"), None),
+    ("NetworkRule", _rule("AWSVPCEID", "vpc-0fa383eb"), "spec.valueList[0]: 'vpc-0fa383eb' is no value"),
+    ("NetworkRule", _rule("AZURELINKID", "3456789"), None),
+    ("NetworkRule", _rule("AZURELINKID", "pe-1"), "spec.valueList[0]: 'pe-1' is no value"),
+    ("NetworkRule", _rule("GCPPSCID", "31618973889077266", "{31:8.8.8.0/24,172.16.0.0/12}"), None),
+    ("NetworkRule", _rule("GCPPSCID", "{31:2}"), "spec.valueList[0]: '{31:2}' is no value"),
+    ("NetworkRule", _rule("COMPUTE_POOL", "ALL"), None),
+    ("NetworkRule", HOSTS | {"valueList": ["example.com", "*.example.com:443", "xn--e1afmkfd.xn--p1ai"]}, None),
+    ("NetworkRule", HOSTS | {"valueList": ["example.com:8000-8010", "example.com:0", "0.0.0.0:443"]}, None),
+    ("NetworkRule", HOSTS | {"valueList": ["localhost"]}, "spec.valueList[0]: 'localhost' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["example.com:65536"]}, "spec.valueList[0]: 'example.com:65536' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["example.com:20-10"]}, "spec.valueList[0]: 'example.com:20-10' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["example.com:"]}, "spec.valueList[0]: 'example.com:' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["0.0.0.0:22"]}, "spec.valueList[0]: '0.0.0.0:22' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["192.0.2.1:80"]}, "spec.valueList[0]: '192.0.2.1:80' is no value"),
+    ("NetworkRule", HOSTS | {"valueList": ["https://example.com"]}, "spec.valueList[0]: 'https://example.com' is no"),
+    ("NetworkRule", HOSTS | {"valueList": ["www.*.com"]}, "spec.valueList[0]: 'www.*.com' is no value"),
+    ("NetworkRule", HOSTS | _rule("PRIVATE_HOST_PORT", "a.example.com"), None),
+    (
+        "NetworkRule",
+        HOSTS | _rule("PRIVATE_HOST_PORT", "a.example.com", "b.example.com"),
+        "spec.valueList: a rule of type PRIVATE_HOST_PORT has one value, not 2",
+    ),
+    ("Task", {"serverlessTaskMinStatementSize": "SMALL", "serverlessTaskMaxStatementSize": "Small"}, None),
+    (
+        "Task",
+        {"serverlessTaskMinStatementSize": "LARGE", "serverlessTaskMaxStatementSize": "X-Small"},
+        "spec.serverlessTaskMinStatementSize: LARGE is larger than serverlessTaskMaxStatementSize X-Small",
+    ),
+    (
+        "Task",
+        {"serverlessTaskMinStatementSize": "LARGE", "userTaskManagedInitialWarehouseSize": "MEDIUM"},
+        "spec.serverlessTaskMinStatementSize: LARGE is larger than userTaskManagedInitialWarehouseSize MEDIUM",
+    ),
+    (
+        "Task",
+        {"userTaskManagedInitialWarehouseSize": "2X-Large", "serverlessTaskMaxStatementSize": "XLARGE"},
+        "spec.userTaskManagedInitialWarehouseSize: 2X-Large is larger than serverlessTaskMaxStatementSize XLARGE",
+    ),
+    *(
+        ("Table", _collated(each), None)
+        for each in ("", "en", "en_US-ci-as", "DE-CI", "ci", "utf8", "sp-upper", "fr-pi-fu-trim")
+    ),
+    ("Table", _collated("en-nope"), "spec.columns[0].collate: 'en-nope' is no collation: 'nope' is neither a locale"),
+    ("Table", _collated("english"), "spec.columns[0].collate: 'english' is no collation"),
+    (
+        "Table",
+        _collated("ci-en"),
+        "spec.columns[0].collate: 'ci-en' is no collation: 'en' is neither a locale in front",
+    ),
+    ("Table", _collated("en-ci-cs"), "spec.columns[0].collate: 'en-ci-cs' is no collation: keep one of ci, cs"),
+    ("Table", _collated("en--ci"), "spec.columns[0].collate: 'en--ci' is no collation"),
+    ("Table", {"defaultDDLCollation": "en-x"}, "spec.defaultDDLCollation: 'en-x' is no collation"),
+    ("Schema", {"defaultDDLCollation": "ltrim-trim"}, "spec.defaultDDLCollation: 'ltrim-trim' is no collation"),
+    (
+        "Table",
+        {"columns": [{"name": "A", "type": "ARRAY(VARCHAR COLLATE 'en')"}]},
+        "spec.columns[0].type: no collation can be given here",
+    ),
+    (
+        "MaskingPolicy",
+        {"signature": [{"name": "V", "type": "VARCHAR COLLATE 'en'"}]},
+        "spec.signature[0].type: no collation can be given here, leave COLLATE out",
+    ),
+    (
+        "RowAccessPolicy",
+        {"signature": [{"name": "V", "type": "TEXT COLLATE 'en'"}]},
+        "spec.signature[0].type: no collation can be given here",
+    ),
+    ("MaskingPolicy", {"returnDataType": "VARCHAR COLLATE ''"}, "spec.returnDataType: no collation can be given here"),
+    (
+        "FunctionSQL",
+        {"arguments": [{"name": "A", "type": "VARCHAR COLLATE 'en'"}]},
+        "spec.arguments[0].type: no collation can be given here",
+    ),
+    ("FunctionSQL", {"returns": "VARCHAR COLLATE 'en'"}, "spec.returns: no collation can be given here"),
+    ("FunctionSQL", {"returns": "TABLE (A INT, b INT, B INT)"}, "spec.returns: a column of TABLE is named 'B' twice"),
+    ("FunctionSQL", {"returns": 'TABLE (A INT, "a" INT)'}, None),
+    *(
+        (kind, _arguments("A", "B", "a"), "spec.arguments[2].name: a is another argument's name, too")
+        for kind in ("FunctionSQL", "FunctionJavascript", "ProcedureSQL")
+    ),
+    *(
+        (kind, _signature("V", "W", "V"), "spec.signature[2].name: V is another argument's name, too")
+        for kind in ("MaskingPolicy", "RowAccessPolicy")
+    ),
+    *((kind, _signature("V", "v"), None) for kind in ("MaskingPolicy", "RowAccessPolicy")),
+]
+
+
+@pytest.mark.parametrize(("kind", "fields", "error"), ERROR_CASES, ids=str)
+def test_validation_error_names_field_and_value(kind: str, fields: dict[str, Any], error: str | None) -> None:
+    definition = KINDS[kind]
+    messages = validate_spec(definition, definition.spec.model_validate(BASES[kind] | fields))
+    assert [each.startswith(error or "") for each in messages] == ([True] if error else []), messages
+
+
+SNOWPARK = {"warehouseType": "SNOWPARK-OPTIMIZED"}
+
+WARNING_CASES = [
+    ("Warehouse", SNOWPARK, None),
+    ("Warehouse", SNOWPARK | {"warehouseSize": "Small", "resourceConstraint": "MEMORY_1X"}, None),
+    ("Warehouse", SNOWPARK | {"warehouseSize": "X-Small"}, "resourceConstraint MEMORY_16X needs warehouseSize MEDIUM"),
+    ("Warehouse", SNOWPARK | {"resourceConstraint": "MEMORY_64X"}, "resourceConstraint MEMORY_64X needs warehouseSize"),
+    ("StorageIntegrationAWS", {}, None),
+    (
+        "StorageIntegrationAWS",
+        {"storageProvider": "S3GOV"},
+        "storageAWSRoleARN is of partition aws, and buckets of storageProvider S3GOV are of aws-us-gov",
+    ),
+    (
+        "StorageIntegrationAWS",
+        {"storageProvider": "S3CHINA", "storageAWSRoleARN": ROLE.replace("aws:", "aws-cn:", 1)},
+        None,
+    ),
+    *(
+        ("FunctionJavascript", _arguments("X") | {"body": body}, None)
+        for body in (
+            "return X * 2;",
+            "const x = X; return x;",
+            "return 1; // x",
+            "return 'x' + \"x\" + `x`;",
+            "return o.x;",
+            "return `${X}`;",
+        )
+    ),
+    *(
+        (
+            "FunctionJavascript",
+            _arguments("X") | {"body": body},
+            "spec.arguments[0].name: the body has x, and JavaScript",
+        )
+        for body in ("return x * 2;", "return `twice ${x + x}`;", "return 'X' + x; /* X */")
+    ),
+    ("FunctionJavascript", _arguments("x") | {"body": "return X;"}, "spec.arguments[0].name: the body has X, and"),
+]
+
+
+@pytest.mark.parametrize(("kind", "fields", "warning"), WARNING_CASES, ids=str)
+def test_likely_mistake_produces_warning(kind: str, fields: dict[str, Any], warning: str | None) -> None:
+    definition = KINDS[kind]
+    spec = definition.spec.model_validate(BASES[kind] | fields)
+    assert validate_spec(definition, spec) == ()
+    messages = diff.spec_warnings(definition, spec)
+    assert [each.startswith(warning or "") for each in messages] == ([True] if warning else []), messages

@@ -1,0 +1,55 @@
+"""Stored hashes stay the same across releases."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from pydantic import Field
+
+from freehold.api.model import Model
+from freehold.base.identity import Identity, Name
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import hashes
+from tests.harness.kind_cases import case_spec, case_targets
+
+GOLDEN = yaml.safe_load(Path(__file__).with_name("hashes.yaml").read_text())
+
+
+@pytest.mark.parametrize("case", GOLDEN, ids=lambda case: case["kind"])
+def test_hashes_match_golden_values(case: dict[str, Any]) -> None:
+    kind = KINDS[case["kind"]]
+    spec = case_spec(kind, case)
+    target = case_targets(kind, spec)[0]
+    assert case["hashes"] == {
+        "identity": Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments)).hash,
+        "spec": hashes.spec_hash(kind, kind.spec.model_validate(case["spec"])),
+        "applied": hashes.applied_hash(hashes.field_hashes(kind, spec)),
+        "value": hashes.desired_value_hash(kind, spec),
+    }
+
+
+def test_hash_ignores_python_names_and_new_optional_fields() -> None:
+    class Before(Model):
+        data_type: str
+
+    class After(Model):
+        renamed: str = Field(alias="dataType")
+        comment: str | None = None
+        nullable: bool = True
+
+    before, after = (model.model_validate({"dataType": "DATE"}) for model in (Before, After))
+    assert hashes._hash([before]) == hashes._hash([after])
+    assert hashes._hash([before]) != hashes._hash([after.model_copy(update={"nullable": False})])
+
+
+def test_dataclass_cannot_be_hashed_without_explicit_serialization() -> None:
+    @dataclass
+    class Value:
+        name: str
+
+    with pytest.raises(TypeError):
+        hashes._hash([Value("a")])

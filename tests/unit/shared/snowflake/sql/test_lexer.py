@@ -1,0 +1,165 @@
+"""SQL in a spec must be exactly one expression, query or statement. Valid SQL is never rejected."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from functools import partial
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.planner.validation import validate_spec
+from freehold.snowflake.sql.lexer import InvalidBody, check_expression, check_query, check_statement, to_sql
+from freehold_devstack.snowflake.sql.errors import SqlError
+from freehold_devstack.snowflake.sql.tokens import tokenize
+from tests.harness.fakes.stub_kinds import MASKING_POLICY, TASK, VIEW
+
+CLAUSES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
+check_policy_body = partial(check_expression, clauses=CLAUSES)
+
+VALID = (
+    "val", "'***'", "NULL", "TRUE", "-1", "1.5", '"Val"', "$$***$$", "CURRENT_ROLE() = 'R'",
+    "CASE WHEN CURRENT_ROLE() = 'R' THEN val ELSE '***' END",
+    "CASE val WHEN 'a' THEN CASE WHEN TRUE THEN 1 END ELSE 2 END",
+    "EXISTS (SELECT 1 FROM d.s.m WHERE role = CURRENT_ROLE() AND region = val)",
+    "(SELECT MAX(x) FROM t)", "val IN (1, 2, 3)", "SHA2(val, 256)", "val::VARCHAR", "val:case.end::VARCHAR",
+    "OBJECT_INSERT(val, 'a', '*', TRUE)", "TRANSFORM(val, x -> x * 2)", "[1, 2]", "{'a': 1}", "COUNT(*) > 1",
+    # Harmless uses of words that other tools' denylists reject.
+    "'DROP TABLE t; --'", "'it''s; $$ /* '", r"'a\'; DROP'", '"a;b--c/*"', "$$;'\"--$$", "target = 1",
+    "REPLACE(val, 'GRANT ', '')", "INSERT(val, 1, 2, 'x')", "GET(val, 'update')", "TRUNCATE(val, 2)",
+    "SYSTEM$TYPEOF(val)",
+    "call = 1", "begin IS NULL", "copy AND use", "end > begin", "CASE WHEN end > 1 THEN 1 END",
+    # Comments, and strings that resemble comments.
+    "val -- as it is", "val // as it is", "/* ; ' */ val", "val /* a\n-- b */", "-- first\nval", "val --\r\n", "a - -b",
+    "/*/ still */ val", "a / b",
+    # Clause keywords that are not used as a clause.
+    "comment = 'x'", "a AND comment = 'x'", "CASE WHEN comment = 'x' THEN 1 END", "f(a) = comment", "(a comment = 1)",
+    "'comment = 1'", "  val\n", "ÄÖ = 'ü'",
+)  # fmt: skip
+INVALID = (
+    ("", "is empty"), (" \n\t", "is empty"), ("-- nothing", "is empty"), ("/* nothing */", "is empty"),
+    ("val\0", "NUL"), ("'\ud800'", "surrogate"),
+    ("'a", "a string that begins in line 1 has no certain end"), ("'a''", "a string"), (r"'a\'", "a string"),
+    ("a = '\n'\n'", "line 3"), ('"a', "a quoted name"), ('"a""', "a quoted name"), ("$$ a", r"a string in \$\$"),
+    ("$$a$$b$$", "no certain end"), ("/* a", "a comment"), ("val /*/", "a comment"), ("val */", "ends with /"),
+    ("/* a /* b */ c */", "ends with /"),
+    ("f(a", r"\( in line 1 is never closed"), ("f(a\n))", r"\) in line 2 closes nothing"), (")", "closes nothing"),
+    ("f(a]", r"\] in line 1 closes nothing"), ("[a)", r"\) in line 1"), ("{'a': [1}]", "} in line 1"),
+    ("a) OR (b", r"\)"),
+    ("f(')'", "never closed"), ("f(a --)\n", "never closed"),
+    (";", "; in line 1"), ("val;", "; in line 1"), ("val; DROP TABLE t", "; in line 1"), ("val\n;\nval", "; in line 2"),
+    ("(SELECT 1; SELECT 2)", "; in line 1"), ("'a'; --'", "; in line 1"), (r"'\\'; --'", "; in line 1"),
+    ("val --\r; DROP TABLE t", "uncertain"), ("val // a\u2028; b", "uncertain"), ("val --\x0b'", "uncertain"),
+    ("a$$'$$ EXEMPT_OTHER_POLICIES = TRUE --'", "uncertain"), ("$$a$$$", "no certain end"),
+    ("SELECT 1", "SELECT begins a query"), ("select 1", "SELECT begins a query"),
+    ("WITH a AS (SELECT 1) SELECT 1", "WITH begins a query"),
+    ("/**/SELECT(1)", "SELECT begins a query"),
+    ("DROP TABLE t", "DROP begins a statement"), ("drop\ttable t", "DROP begins"), ("CALL p()", "CALL begins"),
+    ("EXECUTE IMMEDIATE 'x'", "EXECUTE begins"), ("GRANT ROLE a TO ROLE b", "GRANT begins"),
+    ("ALTER USER u SET x = 1", "ALTER begins"), ("INSERT INTO t SELECT 1", "INSERT begins"),
+    ("MERGE INTO t", "MERGE begins"),
+    ('DROP "t"', "DROP begins"), ("CREATE OR REPLACE TABLE t", "CREATE begins"), ("BEGIN RETURN 1", "BEGIN begins"),
+    ("a, b", "comma in line 1"), ("f(a, b), c", "comma in line 1"),
+    ("val =", "ends with ="), ("val ||", r"ends with \|"), ("val AND", "ends with AND"), ("NOT", "ends with NOT"),
+    ("val ::", "ends with :"), ("val.", "ends with ."), ("val IN", "ends with IN"), ("a *", r"ends with \*"),
+    ("CASE WHEN a THEN", "ends with THEN"), ("CASE WHEN a THEN b", "CASE has no END"),
+    ("CASE WHEN a THEN CASE WHEN b THEN c END", "CASE has no END"),
+    ("CASE WHEN a THEN b ELSE t.end", "CASE has no END"),
+    ("val EXEMPT_OTHER_POLICIES = TRUE", "EXEMPT_OTHER_POLICIES = in line 1"), ("val comment='x'", "COMMENT ="),
+    ("f(a) /**/ COMMENT\n= 'x'", "COMMENT ="), ("CASE WHEN a THEN b END COMMENT = 'x'", "COMMENT ="),
+    ("'a' COMMENT = 'x'", "COMMENT ="), ("val --\nCOMMENT = 'x'", "COMMENT = in line 2"),
+    ("NULL COMMENT = ''", "COMMENT ="),
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("text", VALID)
+def test_valid_expression_is_accepted(text: str) -> None:
+    check_policy_body(text)
+
+
+@pytest.mark.parametrize(("text", "message"), INVALID)
+def test_anything_but_one_expression_is_rejected(text: str, message: str) -> None:
+    with pytest.raises(InvalidBody, match=message):
+        check_policy_body(text)
+
+
+@pytest.mark.parametrize(
+    ("check", "text"),
+    [
+        (check_query, "SELECT 1"),
+        (check_query, "SELECT ';' AS a -- ;\n;"),
+        (check_query, "WITH a AS (SELECT 1) SELECT * FROM a"),
+        (check_query, "((SELECT 1) UNION (SELECT 2))"),
+        (check_statement, "INSERT INTO t SELECT * FROM s;"),
+        (check_statement, "CALL s.p()"),
+        (check_statement, "BEGIN"),
+        (check_statement, "BEGIN TRANSACTION"),
+        (check_statement, "BEGIN\n  INSERT INTO t VALUES (1);\n  RETURN $$a;$$;\nEND;\n"),
+        (check_statement, "DECLARE x INT; BEGIN x := 1; END"),
+    ],
+)
+def test_valid_queries_and_statements_are_accepted(check: Callable[[str], None], text: str) -> None:
+    check(text)
+
+
+@pytest.mark.parametrize(
+    ("check", "text", "message"),
+    [
+        (check_query, "", "is empty"),
+        (check_query, ";", "ends a query"),
+        (check_query, "SELECT 1; SELECT 2", "; in line 1"),
+        (check_query, "SELECT 1;;", "; in line 1"),
+        (check_query, "DROP TABLE t", "begins with SELECT or WITH, not with DROP"),
+        (check_query, "()", "not with"),
+        (check_query, "SELECT (1", "never closed"),
+        (check_statement, "SELECT 1; DROP TABLE t", "; in line 1"),
+        (check_statement, "BEGIN SELECT 1; END; DROP TABLE t", "goes on with T in line 1"),
+        (check_statement, "BEGIN TRANSACTION; DELETE FROM t; COMMIT;", "goes on with COMMIT"),
+        (check_statement, "CALL p('a", "a string"),
+    ],
+)
+def test_anything_but_one_query_or_statement_is_rejected(check: Callable[[str], None], text: str, message: str) -> None:
+    with pytest.raises(InvalidBody, match=message):
+        check(text)
+
+
+@pytest.mark.parametrize(
+    ("kind", "field", "value"),
+    [(MASKING_POLICY, "body", "val;"), (VIEW, "statement", "DROP TABLE t"), (TASK, "sqlStatement", "a; b")],
+)
+def test_spec_validation_reports_invalid_sql(kind: Kind, field: str, value: str) -> None:
+    spec = {"databaseName": "D", "schemaName": "S", "name": "X", field: value}
+    (error,) = validate_spec(kind, kind.spec.model_validate(spec))
+    assert error.startswith(f"spec.{field}: ")
+
+
+PIECES = st.sampled_from(
+    ["'", "''", '"', "$$", "$", "--", "//", "/*", "*/", "\n", "\r", ";", "(", ")", "[", "]", ",", "\\", "=", " ", "a",
+     "END", "CASE", "COMMENT", "'x'", "1", "."]
+)  # fmt: skip
+NEXT_CLAUSE = " COMMENT = 'c'"
+
+
+@given(st.lists(PIECES, max_size=20).map("".join) | st.text(max_size=30))
+def test_accepted_expression_does_not_affect_following_clause(text: str) -> None:
+    """The emulator's independent tokenizer must return the expression's tokens, then the clause's."""
+    try:
+        check_policy_body(text)
+        own = tokenize(text)[:-1]
+    except (InvalidBody, SqlError):
+        return
+    combined = tokenize(to_sql(text).text + NEXT_CLAUSE)[:-1]
+    assert [each.text for each in combined] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
+
+
+@pytest.mark.parametrize(
+    "text", ["(" * 60_000, "'" * 60_001, "$" * 60_000, "/*" * 30_000, "CASE " * 12_000, "a-" * 30_000]
+)
+def test_longest_inputs_are_checked_quickly(text: str) -> None:
+    started = time.process_time()
+    with pytest.raises(InvalidBody):
+        check_policy_body(text)
+    assert time.process_time() - started < 1

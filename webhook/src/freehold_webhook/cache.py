@@ -1,0 +1,71 @@
+"""The webhook's cache of ProviderConfigs and parent kinds."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Collection, Iterator
+from functools import partial
+
+from freehold.api.resource import ResourceType
+from freehold.catalog.resolve import live_getter
+from freehold.kube.client import KubeClient
+from freehold.kube.informer import Reflector, hanging_watches_error
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind, parent_kinds
+from freehold.snowflake.model.property import Change
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+
+_CACHED_METADATA = frozenset({"name", "namespace", "resourceVersion"})
+
+
+class ParentCache:
+    """Cache of parents and ProviderConfigs. It may be stale, so a denial must not be based on it."""
+
+    def __init__(self, kube: KubeClient, disabled: Collection[str] = ()) -> None:
+        """Create the cache. Kinds in `disabled` are not watched."""
+        self._get_live = live_getter(kube)
+        self._reflectors = {
+            path: Reflector(kube, path, transform=partial(trim_parent, fields=fields))
+            for path, fields in _watched_types()
+            if path.kind not in disabled
+        }
+
+    async def run(self) -> None:
+        """Keep the cache up to date until canceled."""
+        async with asyncio.TaskGroup() as tasks:
+            for reflector in self._reflectors.values():
+                tasks.create_task(reflector.run())
+
+    def liveness_error(self) -> str | None:
+        """Return an error if a watch hangs and the process needs a restart, or None."""
+        return hanging_watches_error(self._reflectors.values())
+
+    async def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        """Return an object from the cache, falling back to a live read."""
+        reflector = self._reflectors.get(path)
+        cached = reflector.store.get((namespace, name)) if reflector else None
+        return cached or await self._get_live(path, namespace, name)
+
+
+def trim_parent(obj: Object, fields: Collection[str] | None = None) -> Object:
+    """Trim an object to the data that identities and allowlists need. Parents can be numerous and large.
+
+    Args:
+        fields: Spec fields to keep, or None for all.
+    """
+    metadata = {key: obj.metadata[key] for key in _CACHED_METADATA & obj.metadata.keys()}
+    spec = obj.spec if fields is None else {key: value for key, value in obj.spec.items() if key in fields}
+    account = obj.status.get("account")
+    return Object({"metadata": metadata, "spec": spec, "status": {"account": account} if account else {}})
+
+
+def identity_fields(kind: Kind) -> frozenset[str]:
+    """Return the spec fields that determine the names of a kind's children or are required to parse the spec."""
+    required = {info.alias or name for name, info in kind.spec.model_fields.items() if info.is_required()}
+    return frozenset(required.union(each.name for each in kind.fields if each.property.change is Change.IDENTITY))
+
+
+def _watched_types() -> Iterator[tuple[ResourceType, Collection[str] | None]]:
+    yield PROVIDER_CONFIG.path, None
+    yield from ((kind.resource.path, identity_fields(kind)) for kind in parent_kinds(KINDS.values()))

@@ -74,7 +74,7 @@ class SqlStatementEnv:
         dependencies = build_dependencies(
             self.kube, self.snowflake, lambda: self.monotonic, self.events, read_only=self.read_only
         )
-        object.__setattr__(dependencies, "statements", ScriptPolicy(enabled=True))
+        object.__setattr__(dependencies, "sql_policy", ScriptPolicy(enabled=True))
         return SQLStatementReconciler(dependencies)
 
     async def settle(self, reconciler: SQLStatementReconciler | None = None) -> SQLStatementReconciler:

@@ -11,7 +11,7 @@ import pytest
 
 RUN = """
 import asyncio, sys
-from tests.harness.ending import end_on_sigterm
+from tests.harness.signals import end_on_sigterm
 
 async def run():
     child = await asyncio.create_subprocess_exec("sleep", "600")

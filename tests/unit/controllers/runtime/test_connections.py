@@ -25,7 +25,7 @@ def sockets() -> Iterator[SocketPair]:
 
 def reset(client: socket.socket) -> None:
     """Run the reset in a subprocess that has no other connection."""
-    program = "from freehold_controllers.runtime import connections; connections.reset_unacknowledged()"
+    program = "from freehold_controllers.runtime import manager; manager.reset_unacknowledged_connections()"
     subprocess.run((sys.executable, "-c", program), pass_fds=[client.fileno()], check=True)
 
 

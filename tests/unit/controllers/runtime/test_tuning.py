@@ -7,9 +7,9 @@ import sys
 
 PROGRAM = """
 import resource, socket
-from freehold_controllers.runtime.tuning import tune
+from freehold_controllers.runtime.manager import tune_interpreter
 resource.setrlimit(resource.RLIMIT_NOFILE, (64, 512))
-tune()
+tune_interpreter()
 watches = [socket.socket() for _ in range(400)]
 """
 

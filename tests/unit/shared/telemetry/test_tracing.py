@@ -33,8 +33,8 @@ def test_tracing_is_enabled_when_collector_is_configured(environment: Mapping[st
 def test_opentelemetry_is_not_imported_when_tracing_is_disabled() -> None:
     program = (
         "import sys\n"
-        "from freehold import tracing\n"
-        "with tracing.exported('freehold-test'), tracing.span('work', {'freehold.kind': 'Warehouse'}) as span:\n"
+        "from freehold.telemetry import tracing\n"
+        "with tracing.export_spans('freehold-test'), tracing.span('work', {'freehold.kind': 'Warehouse'}) as span:\n"
         "    span.set_attribute('freehold.result', 'ok')\n"
         "print(*(name for name in sys.modules if name.startswith('opentelemetry')))\n"
     )

@@ -77,7 +77,7 @@ async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.Mon
     async def login(*_: Any, **__: Any) -> VerifiedLogin:
         return VerifiedLogin(SETTINGS, "R", world.account, user="W")
 
-    monkeypatch.setattr("tests.harness.fakes.reconciler.Access.login", login)
+    monkeypatch.setattr("tests.harness.fakes.reconciler.FakeConnector.login", login)
     world.read_only = read_only
     world.edit(disabled=True)
     with suppress(RetryableError):

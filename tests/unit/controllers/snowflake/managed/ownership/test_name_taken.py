@@ -35,7 +35,7 @@ async def test_create_is_not_repeated_while_invisible_object_is_cached(
     async def sees_nothing(*_: object) -> bool:
         return False
 
-    monkeypatch.setattr(env.snowflake, "sees_all", sees_nothing)
+    monkeypatch.setattr(env.snowflake, "can_see_all_objects", sees_nothing)
     env.snowflake.reject("CREATE", SnowflakeError("exists, invisible", number=3041, sqlstate="42710"))
     sent, refuse = list[str](), env.snowflake.before
 

@@ -63,7 +63,7 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
         claim = replace(claim, spec=claim.spec.model_copy(update={"evidence": evidence}))
     store = ClaimStore(env.kube)
     await store.create(claim)
-    dependencies: Any = SimpleNamespace(store=store, following=DependencyTracker(), reflectors={})
+    dependencies: Any = SimpleNamespace(store=store, tracker=DependencyTracker(), reflectors={})
     manifest = {"objectType": "TABLE", "objectName": "D.S.T", "accountRole": "X"}
     metadata = {"name": "x", "namespace": "n"}
     managed = ManagedResource.parse(

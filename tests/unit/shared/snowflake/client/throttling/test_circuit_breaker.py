@@ -298,16 +298,16 @@ class Interleaved(RuleBasedStateMachine):
         self.probes += state is BreakerState.HALF_OPEN
         return InFlightStatement(context, state)
 
-    @rule(statement=consumes(statements), end=st.sampled_from(["answer", "outage", "given up"]))
+    @rule(statement=consumes(statements), outcome=st.sampled_from(["answer", "outage", "cancelled"]))
     def finish(self, statement: InFlightStatement, outcome: str) -> None:
         before = self.harness.state()
-        statement.end({"answer": None, "outage": outage(), "given up": asyncio.CancelledError()}[outcome])
+        statement.end({"answer": None, "outage": outage(), "cancelled": asyncio.CancelledError()}[outcome])
         if statement.initial_state is BreakerState.HALF_OPEN:
             self.probes -= 1
             next_state = {
                 "answer": BreakerState.CLOSED,
                 "outage": BreakerState.OPEN,
-                "given up": BreakerState.HALF_OPEN,
+                "cancelled": BreakerState.HALF_OPEN,
             }
             assert self.harness.state() is next_state[outcome]
         elif before is not BreakerState.CLOSED:

@@ -10,7 +10,10 @@ from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import install_without_pods
 from tests.harness.processes.controllers import ControllerProcess, run_controllers
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.fixtures import empty_tenant, emulator, name, other_tenant, tenant
 from tests.harness.tenants.seed import TOKEN_ISSUER, WORKLOAD_IDENTITY, WORKLOAD_NAMESPACE
+
+__all__ = ["empty_tenant", "emulator", "name", "other_tenant", "tenant"]
 
 
 @pytest.fixture(scope="package")

@@ -193,7 +193,7 @@ class AdmissionEnvironment:
 
     def _claim(self, warehouse: Object) -> Claim:
         identity = Identity(self._account.key.upper(), WAREHOUSE.object_class, Name((warehouse.spec["name"],)))
-        holder = Holder(group=_PATH.group, kind=_PATH.kind, namespace=NAMESPACE, name=warehouse.name, uid=warehouse.uid)
+        holder = Holder.of(_PATH, warehouse)
         return new_claim(identity, "ACME.PROD", holder)
 
 

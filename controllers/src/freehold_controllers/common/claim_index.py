@@ -35,7 +35,7 @@ class ClaimIndex:
                 container.pop(claim.name, None)
                 held.pop(claim.name, None)
                 if claim is after:
-                    container[claim.name] = identity, Key(spec.holder.kind, spec.holder.namespace, spec.holder.name)
+                    container[claim.name] = identity, spec.holder.resource_key
                     held[claim.name] = spec.may_own_object
                 if not held:
                     del self._by_holder[spec.holder.key]

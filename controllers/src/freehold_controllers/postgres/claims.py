@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Literal
 
-from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
 from freehold.claims import messages
 from freehold.claims.acquire import Acquired, HolderUnknown, TransferPending, acquire
@@ -13,17 +12,6 @@ from freehold.kube.objects import Key, Object
 from freehold.postgres.sql.catalog import has_proof_in_cluster
 from freehold_controllers.postgres.children import ReconcileError
 from freehold_controllers.postgres.context import PostgresDependencies
-
-
-def holder_of(resource_type: ResourceType, resource: Object) -> Holder:
-    """Return the claim holder that identifies a resource."""
-    return Holder(
-        group=resource_type.group,
-        kind=resource_type.kind,
-        namespace=resource.namespace,
-        name=resource.name,
-        uid=resource.uid,
-    )
 
 
 def claim_reference(claim: Claim) -> dict[str, str]:
@@ -49,8 +37,7 @@ async def acquire_claim(
     outcome = await acquire(deps.store, new_claim(identity, account_name, holder))
     if isinstance(outcome, Acquired):
         return outcome.claim
-    owner = outcome.claim.spec.holder
-    deps.tracker.track(requester, Key(owner.kind, owner.namespace, owner.name))
+    deps.tracker.track(requester, outcome.claim.spec.holder.resource_key)
     if isinstance(outcome, TransferPending):
         raise ReconcileError(
             "AwaitingHandOver", messages.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)

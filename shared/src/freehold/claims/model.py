@@ -13,6 +13,7 @@ from typing import Literal
 from freehold.api.model import Model
 from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule
 from freehold.base.identity import Identity, digest
+from freehold.kube.objects import Key, Object
 
 HOLDER_LABEL = "freehold.dev/holder"
 """Claim label with the hash of the holder's group, kind, namespace and name."""
@@ -63,6 +64,11 @@ class Holder(Model):
     """API server's time of the last change of holder; absent while the first holder is the only one so far, whose
     time is the claim's creationTimestamp."""
 
+    @classmethod
+    def of(cls, path: ResourceType, resource: Object) -> Holder:
+        """Return the holder that identifies a resource."""
+        return cls(group=path.group, kind=path.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+
     def is_same(self, other: Holder) -> bool:
         """Return True if group, kind, namespace and name are equal. The UID is ignored."""
         return self.key == other.key
@@ -70,6 +76,11 @@ class Holder(Model):
     @property
     def key(self) -> tuple[str, str, str, str]:
         return (self.group, self.kind, self.namespace, self.name)
+
+    @property
+    def resource_key(self) -> Key:
+        """Key of the resource in caches and work queues."""
+        return Key(self.kind, self.namespace, self.name)
 
     @property
     def namespaced_name(self) -> str:

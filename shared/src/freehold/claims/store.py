@@ -74,8 +74,9 @@ class ClaimStore:
 
     async def list_by_holder(self, holder: Holder) -> tuple[Claim, ...]:
         """Return all claims that a resource holds, regardless of its current identity."""
-        selector = f"{HOLDER_LABEL}={holder.label}"
-        return tuple([claim async for page in self.pages(label_selector=selector) for claim in page])
+        pages = self.pages(label_selector=f"{HOLDER_LABEL}={holder.label}")
+        # The label is only an index. The spec is authoritative.
+        return tuple([claim async for page in pages for claim in page if claim.spec.holder.is_same(holder)])
 
     async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
         """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""

@@ -20,7 +20,16 @@ from freehold.claims.acquire import (
     check_liveness,
     garbage_collect,
 )
-from freehold.claims.model import CLAIM, OWNER_ANNOTATION, Claim, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.claims.model import (
+    CLAIM,
+    HOLDER_LABEL,
+    OWNER_ANNOTATION,
+    Claim,
+    CreateAttempt,
+    Holder,
+    OwnershipProof,
+    new_claim,
+)
 from freehold.claims.rules import GRACE_PERIOD, TRANSFER_ANNOTATION, Liveness, transfer_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, NotFound, Unavailable
@@ -97,6 +106,14 @@ async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> 
     store = ClaimStore(kube)
     await acquire(store, requested_claim("a"))
     assert [claim.name for claim in await store.list_by_holder(holder("a"))] == [IDENTITY.hash]
+    assert await store.list_by_holder(holder("b")) == ()
+
+
+async def test_claim_with_label_of_another_holder_is_not_listed_for_it(kube: MemoryKube) -> None:
+    store = ClaimStore(kube)
+    await acquire(store, requested_claim("a"))
+    labels = {HOLDER_LABEL: holder("b").label}
+    await kube.patch(CLAIM.path, IDENTITY.hash, "", {"metadata": {"labels": labels}}, field_manager="test")
     assert await store.list_by_holder(holder("b")) == ()
 
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import account_from_object
+from freehold.claims.model import Holder
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
 from freehold.postgres.api import cluster
@@ -36,7 +37,7 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
     await _require_unused(ctx)
     claim = await ctx.deps.store.read(cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name).hash)
     claimed = False
-    if claim is not None and claim.spec.holder.is_same(claims.holder_of(CLUSTERS, ctx.resource)):
+    if claim is not None and claim.spec.holder.is_same(Holder.of(CLUSTERS, ctx.resource)):
         claimed, ctx.claim, ctx.owner = True, claim, replace(ctx.owner, claim=claims.claim_reference(claim))
     delete_data = await _should_delete_data(ctx)
     served = await _read_cluster(ctx, provisioner, required=delete_data and claimed and ctx.owned_uid is not None)
@@ -82,7 +83,7 @@ async def _uses_cluster(resource: Object, ctx: ClusterReconcileContext) -> bool:
         return True
     if finalizers.FINALIZER not in resource.finalizers:
         return False
-    held_claims = await ctx.deps.store.list_by_holder(claims.holder_of(DATABASES, resource))
+    held_claims = await ctx.deps.store.list_by_holder(Holder.of(DATABASES, resource))
     return any(each.spec.identity.account.name == account_from_object(ctx.resource).name for each in held_claims)
 
 

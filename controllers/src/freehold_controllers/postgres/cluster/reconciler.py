@@ -14,6 +14,7 @@ from pydantic import ValidationError
 
 from freehold.catalog.resolve import format_validation_error
 from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY
+from freehold.claims.model import Holder
 from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api import cluster, effective
@@ -111,7 +112,7 @@ class ClusterReconciler:
             raise ReconcileError(PAUSED, "spec.paused is true: nothing is changed before it is false again")
         ctx.status.resource = await finalizers.add(self._deps.kube, CLUSTERS, ctx.resource, self._deps.manager)
         identity = cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name)
-        holder = claims.holder_of(CLUSTERS, ctx.resource)
+        holder = Holder.of(CLUSTERS, ctx.resource)
         ctx.claim = await claims.acquire_claim(
             self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()
         )

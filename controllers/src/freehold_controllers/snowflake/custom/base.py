@@ -61,11 +61,7 @@ class ReconcileContext:
     @property
     def holder(self) -> Holder:
         """The resource as a claim holder."""
-        resource = self.resource
-        group = self.custom_kind.resource.path.group
-        return Holder(
-            group=group, kind=self.custom_kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid
-        )
+        return Holder.of(self.custom_kind.resource.path, self.resource)
 
     @property
     def abandoned(self) -> bool:
@@ -104,8 +100,7 @@ class ReconcileContext:
         """Release all claims, then remove the finalizer. In this order, a crash leads to a retry."""
         deps = self.deps
         for claim in await deps.store.list_by_holder(self.holder):
-            if claim.spec.holder.is_same(self.holder):
-                await deps.store.delete(claim)
+            await deps.store.delete(claim)
         await finalizers.remove(deps.kube, self.custom_kind.resource.path, self.resource, deps.manager)
 
     async def report_success(self, message: str, fields: Mapping[str, object], drift: str = "") -> None:

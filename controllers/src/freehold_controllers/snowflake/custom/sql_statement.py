@@ -216,8 +216,7 @@ class SQLStatementReconciler(CustomReconciler):
         spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
         if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
             for claim in await deps.store.list_by_holder(ctx.holder):
-                if claim.spec.holder.is_same(ctx.holder):
-                    await self._revert(ctx, spec, claim)
+                await self._revert(ctx, spec, claim)
         if deps.read_only:
             raise ReconcileError(Blocked(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays"))
         await ctx.release()

@@ -129,7 +129,7 @@ async def acquire_claims(
     if len(acquired) < len(missing):
         if len(identities) > 1:
             # All or nothing. Unused claims would block other resources.
-            await _release_unused(deps, await _list_claims(deps, managed))
+            await _release_unused(deps, await deps.store.list_by_holder(managed.holder))
         raise ReconcileError(_blocked_by_holder(deps, managed, outcome))
     ours |= {claim.name: claim for claim in acquired}
     return HeldClaims(
@@ -191,7 +191,7 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
     if claim.spec.evidence is not None:
         status.warn_owner_mismatch(deps, managed, declared, holder)
         return
-    deps.tracker.track(managed.key, Key(holder.kind, holder.namespace, holder.name))
+    deps.tracker.track(managed.key, holder.resource_key)
     message = f"{declared}, which hasn't made it yet"
     raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True))
 
@@ -212,7 +212,7 @@ def _blocked_by_holder(
         next(each for each in outcome if isinstance(each, TransferPending)) if isinstance(outcome, tuple) else outcome
     )
     claim = failure.claim
-    deps.tracker.track(managed.key, _holder_key(claim))
+    deps.tracker.track(managed.key, claim.spec.holder.resource_key)
     if isinstance(failure, TransferPending):
         message = messages.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
         return Blocked(Reason.AWAITING_HAND_OVER, message)
@@ -233,7 +233,9 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
     """
     # Read live while the finalizer is set. Once it is removed, a missed claim would never be released.
     has_finalizer = FINALIZER in managed.object.finalizers
-    held = await (_list_claims(deps, managed) if has_finalizer else _list_claims_if_unknown(deps, managed))
+    held = await (
+        deps.store.list_by_holder(managed.holder) if has_finalizer else _list_claims_if_unknown(deps, managed)
+    )
     for claim in held:
         if not claim.spec.in_flight:
             await deps.store.delete(claim)
@@ -251,22 +253,3 @@ def holds_nothing(deps: Dependencies, managed: ManagedResource) -> bool:
 def _cached_claim_names(deps: Dependencies, managed: Claimant) -> frozenset[str] | None:
     """Return the names of the resource's cached claims, or None if the cache has not synced."""
     return deps.claim_index.held_by(managed.holder) if deps.reflectors[CLAIM.kind].complete else None
-
-
-async def _list_claims_if_unknown(deps: Dependencies, managed: Claimant, *known: str) -> Sequence[Claim]:
-    """List the resource's claims live. Return nothing if the cache shows no claims other than `known`."""
-    # Listing is expensive, because the API server scans all claims.
-    if (cached_names := _cached_claim_names(deps, managed)) is not None and cached_names <= set(known):
-        return ()
-    return await _list_claims(deps, managed)
-
-
-async def _list_claims(deps: Dependencies, managed: Claimant) -> Sequence[Claim]:
-    """List the resource's claims from the API server."""
-    claims = await deps.store.list_by_holder(managed.holder)
-    return [each for each in claims if each.spec.holder.is_same(managed.holder)]
-
-
-def _holder_key(claim: Claim) -> Key:
-    holder = claim.spec.holder
-    return Key(holder.kind, holder.namespace, holder.name)

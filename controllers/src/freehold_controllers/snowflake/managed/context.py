@@ -99,11 +99,7 @@ class ManagedResource:
     @property
     def holder(self) -> Holder:
         """The resource as a claim holder."""
-        resource = self.object
-        group = self.kind.resource.path.group
-        return Holder(
-            group=group, kind=self.kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid
-        )
+        return Holder.of(self.kind.resource.path, self.object)
 
     @property
     def tag(self) -> QueryTag:

@@ -13,7 +13,6 @@ from freehold.base.identity import Identity
 from freehold.catalog.resolve import resolves_to
 from freehold.claims.model import Claim, Holder
 from freehold.claims.rules import transfer_target
-from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.planner.decide_deletion import also_revoked, check_children, decide_deletion
@@ -61,8 +60,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
         held = await deps.store.list_by_holder(managed.holder)
-        ours = [each for each in held if each.spec.holder.is_same(managed.holder)]
-        await run_all([partial(revoke_stale, deps, managed, each) for each in ours])
+        await run_all([partial(revoke_stale, deps, managed, each) for each in held])
     if deps.read_only:
         raise ReconcileError(read_only_finalizer_result())
     # Remove the finalizer last, so that a failure above leads to a retry.
@@ -72,7 +70,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
 async def _release_unused_claims(deps: Dependencies, managed: ManagedResource) -> None:
     """Release the claims that own no object, for a resource that only foreign finalizers keep alive."""
     for claim in await deps.store.list_by_holder(managed.holder):
-        if claim.spec.holder.is_same(managed.holder) and not claim.spec.may_own_object:
+        if not claim.spec.may_own_object:
             await deps.store.delete(claim)
 
 
@@ -127,7 +125,7 @@ async def _find_transfer_target(
     target = transfer_target(managed.holder, managed.object.annotations)
     if target is None:
         return None
-    deps.tracker.track(managed.key, Key(target.kind, target.namespace, target.name))
+    deps.tracker.track(managed.key, target.resource_key)
     resource = await deps.store.get(managed.kind.resource.path, target.namespace, target.name)
     if resource is None or resource.deleting:
         return TransferTarget(target, ready=False)

@@ -112,8 +112,9 @@ async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> 
 async def test_claim_with_label_of_another_holder_is_not_listed_for_it(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, requested_claim("a"))
-    labels = {HOLDER_LABEL: holder("b").label}
-    await kube.patch(CLAIM.path, IDENTITY.hash, "", {"metadata": {"labels": labels}}, field_manager="test")
+    stored = await kube.get(CLAIM.path, IDENTITY.hash)
+    metadata = {**stored.metadata, "labels": {HOLDER_LABEL: holder("b").label}}
+    await kube.replace(CLAIM.path, {**stored.raw, "metadata": metadata})
     assert await store.list_by_holder(holder("b")) == ()
 
 

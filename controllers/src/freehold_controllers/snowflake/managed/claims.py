@@ -253,3 +253,11 @@ def holds_nothing(deps: Dependencies, managed: ManagedResource) -> bool:
 def _cached_claim_names(deps: Dependencies, managed: Claimant) -> frozenset[str] | None:
     """Return the names of the resource's cached claims, or None if the cache has not synced."""
     return deps.claim_index.held_by(managed.holder) if deps.reflectors[CLAIM.kind].complete else None
+
+
+async def _list_claims_if_unknown(deps: Dependencies, managed: Claimant, *known: str) -> Sequence[Claim]:
+    """List the resource's claims live. Return nothing if the cache shows no claims other than `known`."""
+    # Listing is expensive, because the API server scans all claims.
+    if (cached_names := _cached_claim_names(deps, managed)) is not None and cached_names <= set(known):
+        return ()
+    return await deps.store.list_by_holder(managed.holder)

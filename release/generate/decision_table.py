@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 import typer
 
+from freehold.api.reasons import Blocked
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
@@ -21,7 +22,6 @@ from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     ClearIntent,
     Create,
     Drop,

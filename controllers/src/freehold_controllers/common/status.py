@@ -8,12 +8,11 @@ from datetime import datetime
 from typing import Literal
 
 from freehold.api.common import Condition, Status
-from freehold.api.reasons import RETRYABLE, WAITING, Reason
+from freehold.api.reasons import RETRYABLE, WAITING, Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import STALLED, build_condition, get_conditions
 from freehold.kube.objects import Object
-from freehold.snowflake.planner.state import Blocked
 
 READY = "Ready"
 SYNCED = "Synced"
@@ -38,7 +37,7 @@ class ConditionUpdate:
     """The new status, reason and message of a condition."""
 
     status: Literal["True", "False"]
-    reason: Reason
+    reason: str
     message: str
 
 

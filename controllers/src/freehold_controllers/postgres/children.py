@@ -6,7 +6,7 @@ ownership are never modified.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from enum import Enum
@@ -21,28 +21,7 @@ from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.diff import Struct, build_merge_patch
 from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
-
-
-class ReconcileError(Exception):
-    """A reconcile step could not reach the desired state. The message gives the cause and the remedy.
-
-    Attributes:
-        reason: Machine-readable condition reason.
-        retryable: The cause may clear without a watch event, so the key must be requeued.
-        waiting: The step is waiting for a dependency and has not failed.
-    """
-
-    def __init__(self, reason: str, message: str, *, retryable: bool = False, waiting: bool = False) -> None:
-        super().__init__(message)
-        self.reason = reason
-        self.retryable = retryable
-        self.waiting = waiting
-
-    @classmethod
-    def combine(cls, errors: Sequence[ReconcileError]) -> ReconcileError:
-        """Merge several errors into one with the reason of the first."""
-        retryable, waiting = any(each.retryable for each in errors), all(each.waiting for each in errors)
-        return cls(errors[0].reason, "; ".join(map(str, errors)), retryable=retryable, waiting=waiting)
+from freehold_controllers.common.errors import ReconcileError
 
 
 @contextmanager

@@ -10,7 +10,7 @@ from freehold.claims.acquire import Acquired, HolderUnknown, TransferPending, ac
 from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
 from freehold.kube.objects import Key, Object
 from freehold.postgres.sql.catalog import has_proof_in_cluster
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.context import PostgresDependencies
 
 

@@ -16,7 +16,7 @@ from freehold.kube.objects import Object
 from freehold.postgres.api.common import PhasedStatus
 from freehold.postgres.cnpg.phases import Phase
 from freehold_controllers.common import status
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.context import PostgresDependencies
 
 S = TypeVar("S", bound=PhasedStatus)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from enum import StrEnum
 
 
@@ -184,3 +185,32 @@ POLLED = _MISSING | {Reason.READ_ONLY, Reason.UNUSABLE}
 
 WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.AWAITING_HAND_OVER})
 """Reasons for which no progress is expected, because a user chose so or must act next. They are not failures."""
+
+
+@dataclass(frozen=True)
+class Blocked:
+    """The reason that a reconcile cannot continue, as reported in the status.
+
+    Attributes:
+        reason: Condition reason. It is a `Reason` except for the PostgreSQL kinds.
+        message: The problem and its remedy.
+        keeps_ready: The cause is unrelated to the object, so its readiness is unchanged.
+        retryable: The cause may resolve itself, regardless of `reason`.
+        waiting: The step is waiting for a dependency and has not failed.
+        delay_first_retry: Back off before the first retry as well.
+        suppress_event: The cause is already being handled, so no warning Event is needed.
+        condition: Type of an additional condition to set to False.
+        trace: IDs that differ on each attempt, for the Event and the log.
+        plan: Redacted statements that were not sent because of ReadOnly mode.
+    """
+
+    reason: str
+    message: str
+    keeps_ready: bool = False
+    retryable: bool = False
+    waiting: bool = False
+    delay_first_retry: bool = False
+    suppress_event: bool = False
+    condition: str | None = None
+    trace: str = ""
+    plan: tuple[str, ...] = ()

@@ -7,10 +7,9 @@ from typing import Any
 
 import pytest
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.kube.conditions import STALLED
 from freehold.kube.objects import Object
-from freehold.snowflake.planner.state import Blocked
 from freehold_controllers.common.status import (
     CONVERGING,
     DELETE_BLOCKED,

@@ -10,13 +10,12 @@ from typing import Any
 
 import pytest
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     Create,
     Drop,
     ObservedState,

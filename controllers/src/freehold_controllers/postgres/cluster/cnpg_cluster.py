@@ -10,7 +10,8 @@ from freehold.postgres.api.common import ObjectReference
 from freehold.postgres.api.versions import MajorVersionChange
 from freehold.postgres.cnpg import cluster, phases
 from freehold.postgres.cnpg.phases import ClusterHealth, LastWrite
-from freehold_controllers.postgres.children import OperationResult, ReconcileError, translate_write_errors
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.children import OperationResult, translate_write_errors
 from freehold_controllers.postgres.cluster import restore, upgrades
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.cluster.superuser import SECRETS_READY

@@ -14,8 +14,9 @@ from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.cnpg import ownership
 from freehold.snowflake.planner.state import is_abandoned
 from freehold_controllers.common import finalizers
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.children import ReconcileError, translate_write_errors
+from freehold_controllers.postgres.children import translate_write_errors
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
 from freehold_controllers.postgres.watches import list_cluster_databases
 

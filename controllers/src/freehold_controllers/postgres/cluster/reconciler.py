@@ -24,8 +24,9 @@ from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg.ownership import Ownership
 from freehold.postgres.cnpg.phases import ClusterHealth, Phase, PhaseSeverity
 from freehold_controllers.common import finalizers
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.children import ChildClient, ReconcileError
+from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.cluster import delete
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
 from freehold_controllers.postgres.context import PostgresDependencies

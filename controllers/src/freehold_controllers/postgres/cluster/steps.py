@@ -15,7 +15,8 @@ from freehold.postgres.api.common import LocalReference
 from freehold.postgres.cnpg import backups, cluster, connectivity, operations
 from freehold.postgres.cnpg.backups import BACKUP_BACKENDS
 from freehold.postgres.cnpg.diff import Struct
-from freehold_controllers.postgres.children import ReconcileError, child_ownership, translate_write_errors
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.children import child_ownership, translate_write_errors
 from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, require_owned_cluster
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.status import PostgresConditionUpdate

@@ -6,7 +6,8 @@ from freehold.postgres.api.common import KeySelector
 from freehold.postgres.cnpg import secrets
 from freehold.postgres.cnpg.diff import METADATA, Struct
 from freehold.postgres.cnpg.secrets import SUPERUSER
-from freehold_controllers.postgres.children import ReconcileError, child_ownership
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.children import child_ownership
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.status import PostgresConditionUpdate
 

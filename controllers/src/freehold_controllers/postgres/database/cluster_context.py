@@ -11,8 +11,9 @@ from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.sql import statements
 from freehold.postgres.sql.catalog import CatalogObjects
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.children import ChildClient, ReconcileError
+from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cnpg import CnpgCluster, CnpgDatabases
 from freehold_controllers.postgres.database.primary import PrimaryClient, get_primary_client

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from freehold.postgres.cnpg.phases import Phase
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.context import DatabaseResource
 from freehold_controllers.postgres.status import CONVERGED, PAUSED, READY, PostgresConditionUpdate
 

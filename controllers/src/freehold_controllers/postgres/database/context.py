@@ -22,8 +22,8 @@ from freehold.postgres.api.database import (
 )
 from freehold.postgres.sql.catalog import CatalogObject, OwnershipState
 from freehold.postgres.sql.statements import roles_owned_by, unlisted_retention
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.children import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseClaims
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
 from freehold_controllers.postgres.status import PostgresStatusWriter

@@ -15,7 +15,7 @@ from freehold.postgres.cnpg import roles, secrets
 from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import Catalog, OwnershipState, PrivilegeRow
 from freehold.postgres.sql.privileges import TERMINATE_UNAUTHORIZED_SESSIONS, DatabaseAccess
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.conditions import (

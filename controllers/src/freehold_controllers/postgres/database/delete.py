@@ -11,7 +11,7 @@ from collections.abc import Collection
 from freehold.postgres.api.database import ROLE_CLASS, DatabaseDefinition, RoleStatus
 from freehold.postgres.sql import privileges, statements
 from freehold.postgres.sql.catalog import OwnershipState
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database import secrets
 from freehold_controllers.postgres.database.context import DatabaseContext
 

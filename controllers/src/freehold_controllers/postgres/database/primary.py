@@ -13,7 +13,7 @@ from freehold.postgres.api.cluster import PostgresClusterStatus
 from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import CatalogObject, CatalogObjects
 from freehold.postgres.sql.sqlstates import SqlRemedy, classify_sqlstate
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cnpg import CnpgCluster
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin

@@ -25,7 +25,8 @@ from freehold.postgres.api.database import DATABASE, DatabaseStatus, PostgresDat
 from freehold.snowflake.planner.state import is_abandoned
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
-from freehold_controllers.postgres.children import ChildClient, ReconcileError
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database import conditions, create, delete, roles
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer

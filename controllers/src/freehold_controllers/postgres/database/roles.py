@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from freehold.postgres.api.database import ROLE_CLASS
 from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
 from freehold.postgres.sql.catalog import OwnershipState
-from freehold_controllers.postgres.children import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.cluster_context import ReachableServer
 from freehold_controllers.postgres.database.context import DatabaseResource
 

@@ -11,7 +11,8 @@ from freehold.postgres.api.common import KeySelector, LocalReference, RoleType
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg import ownership, secrets
 from freehold.postgres.cnpg.diff import Struct
-from freehold_controllers.postgres.children import ReconcileError, child_ownership
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.children import child_ownership
 from freehold_controllers.postgres.database.context import DatabaseContext
 
 

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from freehold.api.common import Status
 from freehold.api.model import Model
-from freehold.api.reasons import RETRYABLE, Reason
+from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import format_validation_error
 from freehold.claims.declaration import CustomKind
@@ -21,18 +21,14 @@ from freehold.kube.conditions import has_condition
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import CircuitOpen, ConfigurationError, SnowflakeError
-from freehold.snowflake.planner.state import Blocked, is_abandoned
+from freehold.snowflake.planner.state import is_abandoned
 from freehold_controllers.common import finalizers, status
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import DRIFT_DETECTED, READY, SYNCED, ConditionUpdate
 from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.errors import (
-    ReconcileError,
-    blocked_by_error,
-    deletion_blocked,
-    deletion_blocked_by_error,
-)
+from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
 from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
 
 M = TypeVar("M", bound=Model)
@@ -78,11 +74,11 @@ class ReconcileContext:
             spec = model.model_validate(self.resource.spec)
         except ValidationError as error:
             raise ReconcileError(
-                Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}")
+                Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
             ) from error
         # Repeat the webhook's validation, because the webhook may be disabled.
         if not self.resource.deleting and (errors := self.custom_kind.validate(spec)):
-            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
         return spec
 
     async def acquire_claims(self, identities: Sequence[Identity], account_name: str) -> HeldClaims:
@@ -195,7 +191,7 @@ class CustomReconciler(ABC):
                 await self.finalize(ctx)
             return Result()
         except ReconcileError as failure:
-            blocked = failure.blocked
+            blocked: Blocked = failure
         except (SnowflakeError, ConfigurationError) as error:
             blocked = (deletion_blocked_by_error if resource.deleting else blocked_by_error)(
                 error, self.custom_kind.name

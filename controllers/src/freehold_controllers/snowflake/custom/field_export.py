@@ -18,12 +18,11 @@ from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, TARGETS, ExportTarget, FieldExportSpec
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.state import Blocked
 from freehold.snowflake.provider.config import parse_duration
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.custom.base import CustomReconciler, ReconcileContext
 from freehold_controllers.snowflake.managed import prepare
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 
 EXPORTS_ROLE_BINDING = "freehold-exports"
 """Name of the ClusterRole, and of the RoleBinding in each namespace, that lets Freehold write exports."""
@@ -43,7 +42,7 @@ class FieldExportReconciler(CustomReconciler):
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         if not self._deps.field_exports:
             message = "this installation writes no exports: have fieldExports.enabled set in the values of its chart"
-            raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message))
+            raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(FieldExportSpec)
         # Acquire the claim first. A key has one writer, and other resources must not read the value.
         await ctx.acquire_claims(FIELD_EXPORT.claims(spec, ctx.resource.key, KUBERNETES_ACCOUNT_KEY), "Kubernetes")
@@ -58,7 +57,7 @@ class FieldExportReconciler(CustomReconciler):
 
     async def finalize(self, ctx: ReconcileContext) -> None:
         if self._deps.read_only:
-            raise ReconcileError(Blocked(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the key stays"))
+            raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the key stays")
         # A target that was never written needs no cleanup, and therefore no permission.
         if not ctx.abandoned and ctx.resource.status.get("target"):
             await _ExportTarget(ctx, ctx.parse_spec(FieldExportSpec).to).clear()
@@ -118,7 +117,7 @@ class _ExportTarget:
                 if data[self._to.key] == value:
                     return
             if self._deps.read_only:
-                raise ReconcileError(Blocked(Reason.READ_ONLY, f"key {self._to.key} of {self} would be written"))
+                raise ReconcileError(Reason.READ_ONLY, f"key {self._to.key} of {self} would be written")
             await self._ctx.update_status(target=_format_target(self._to))
             obj = obj or await self._create()
             annotation = {f"{ANNOTATION_PREFIX}{self._label}": f"{self._to.key}: {origin}, by {self._owner}"}
@@ -129,7 +128,7 @@ class _ExportTarget:
         except Invalid as error:
             # Omit the API server's message, which may contain the value.
             message = f"{self} doesn't take the value: it is immutable, full, or takes no key of this name"
-            raise ReconcileError(Blocked(Reason.TERMINAL_ERROR, message)) from error
+            raise ReconcileError(Reason.TERMINAL_ERROR, message) from error
 
     async def clear(self) -> None:
         """Remove the key if this export owns it. Delete the object if it was created for exports and is now empty.
@@ -184,7 +183,7 @@ class _ExportTarget:
             f"key {self._to.key} of {self} was set by {others}, and is left alone: remove the key to have it exported, "
             "or export to another one"
         )
-        raise ReconcileError(Blocked(Reason.CONFLICT_DETECTED, message))
+        raise ReconcileError(Reason.CONFLICT_DETECTED, message)
 
     def _covers_key(self, entry: Mapping[str, Mapping[str, Mapping[str, object]]]) -> bool:
         """Return True if a managedFields entry covers the exported key."""
@@ -196,7 +195,7 @@ class _ExportTarget:
             f"controller by a RoleBinding {EXPORTS_ROLE_BINDING} in namespace {self._namespace} ({error.reason})"
         )
         # RoleBindings are not watched, so retry.
-        return ReconcileError(Blocked(Reason.TERMINAL_ERROR, message, retryable=True, delay_first_retry=True))
+        return ReconcileError(Reason.TERMINAL_ERROR, message, retryable=True, delay_first_retry=True)
 
 
 def _data(obj: Object | None) -> Mapping[str, str]:
@@ -219,4 +218,4 @@ def _source_key(ctx: ReconcileContext, spec: FieldExportSpec) -> Key:
 
 
 def _not_ready_error(message: str) -> ReconcileError:
-    return ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True))
+    return ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Literal
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
@@ -30,13 +30,13 @@ from freehold.snowflake.kinds.custom.sql_statement import (
 )
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.allowlists import AccessRequest
-from freehold.snowflake.planner.state import Blocked
 from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.provider.config import ABANDON_DEPENDENTS, PROVIDER_CONFIG
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptStatement
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.custom.base import CustomReconciler, ReconcileContext
 from freehold_controllers.snowflake.custom.sql_statement_decide import (
@@ -57,7 +57,7 @@ from freehold_controllers.snowflake.custom.sql_statement_decide import (
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.drop import crd_terminating
-from freehold_controllers.snowflake.managed.errors import ReconcileError, blocked_by_error
+from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.prepare import check_permission
 
 MAX_OBSERVE_ROWS = 10_000
@@ -94,13 +94,13 @@ class ScriptRunner:
         except SnowflakeError as error:
             if error.number in NOT_VISIBLE_NUMBERS:
                 return ObservedEffect(0, False)
-            raise ReconcileError(_statement_failed(error, f"spec.observe ({query.verb})")) from error
+            raise ReconcileError.of(_statement_failed(error, f"spec.observe ({query.verb})")) from error
         matched = any(_row_matches(row, spec.observe_expect or []) for row in rows)
         if not matched and len(rows) >= MAX_OBSERVE_ROWS:
             message = (
                 f"spec.observe has {MAX_OBSERVE_ROWS} rows or more, of which no more are looked at: have it find fewer"
             )
-            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, message))
+            raise ReconcileError(Reason.VALIDATION_FAILED, message)
         return ObservedEffect(len(rows), matched)
 
     async def run(
@@ -149,13 +149,11 @@ class ScriptRunner:
         except SnowflakeError as error:
             if not error.outcome_known:
                 message = f"{description} was sent, and its answer was lost"
-                raise ReconcileError(
-                    Blocked(Reason.RECONCILE_ERROR, message, retryable=True, trace=error.trace)
-                ) from error
+                raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True, trace=error.trace) from error
             await handle.record_progress(progress_on_failure)
             if isinstance(error, LoginFailed):
                 raise
-            raise ReconcileError(_statement_failed(error, description)) from error
+            raise ReconcileError.of(_statement_failed(error, description)) from error
         _log.info("%s has run", description)
 
 
@@ -198,7 +196,7 @@ class SQLStatementReconciler(CustomReconciler):
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         spec = self._validated_spec(ctx)
         if spec.paused:
-            raise ReconcileError(Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent"))
+            raise ReconcileError(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent")
         login = await self._login(ctx, spec)
         runner = self._build_runner(ctx, spec, login)
         if spec.management_policies.observe_only:
@@ -218,7 +216,7 @@ class SQLStatementReconciler(CustomReconciler):
             for claim in await deps.store.list_by_holder(ctx.holder):
                 await self._revert(ctx, spec, claim)
         if deps.read_only:
-            raise ReconcileError(Blocked(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays"))
+            raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays")
         await ctx.release()
 
     async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
@@ -233,9 +231,9 @@ class SQLStatementReconciler(CustomReconciler):
         self._validated_spec(ctx)
         if spec.paused:
             message = "what has run isn't undone while spec.paused is true: set it to false"
-            raise ReconcileError(Blocked(Reason.DELETE_BLOCKED, message))
+            raise ReconcileError(Reason.DELETE_BLOCKED, message)
         if deps.read_only:
-            raise ReconcileError(Blocked(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",)))
+            raise ReconcileError(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",))
         # Check permissions again. `spec.revert` is arbitrary SQL, and the webhook allows any change to a resource that
         # is being deleted.
         login = await self._login(ctx, spec, deleting=True)
@@ -263,11 +261,11 @@ class SQLStatementReconciler(CustomReconciler):
         if progress.purpose == "revert":
             decision = resolve_outcome(state, progress)
             if isinstance(decision, Blocked):
-                raise ReconcileError(decision)
+                raise ReconcileError.of(decision)
             await handle.record_progress(_resolved_progress(progress, ran=decision.ran))
         elif state.in_flight:
             raise ReconcileError(
-                Blocked(Reason.DELETING, "a statement whose answer was lost may still be running", retryable=True)
+                Reason.DELETING, "a statement whose answer was lost may still be running", retryable=True
             )
 
     async def _retention_reason(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> str | None:
@@ -293,9 +291,7 @@ class SQLStatementReconciler(CustomReconciler):
     ) -> None:
         effect = await runner.observe(spec)
         if effect is None or not effect.matched:
-            raise ReconcileError(
-                Blocked(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
-            )
+            raise ReconcileError(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
         await ctx.report_success("spec.observe shows the effect", _status_fields(login, effect))
 
     async def _converge(
@@ -311,12 +307,12 @@ class SQLStatementReconciler(CustomReconciler):
         for _ in range(_MAX_DECISIONS):
             decision = decide(self._build_input(ctx, spec, handle, effect))
             if isinstance(decision, Blocked):
-                raise ReconcileError(decision)
+                raise ReconcileError.of(decision)
             if isinstance(decision, ScriptDone):
                 await self._finish(ctx, spec, handle, login, effect, decision.drift)
                 return
             if self._deps.read_only:
-                raise ReconcileError(_read_only_result(decision))
+                raise ReconcileError.of(_read_only_result(decision))
             match decision:
                 case RecordOutcome(ran=ran):
                     await handle.record_progress(_resolved_progress(handle.spec.progress, ran=ran))
@@ -333,9 +329,7 @@ class SQLStatementReconciler(CustomReconciler):
                     await runner.run(handle, spec, purpose, effect)
                     await self._record_completion(ctx, spec, handle, purpose, login)
             effect = await runner.observe(spec)
-        raise ReconcileError(
-            Blocked(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run")
-        )
+        raise ReconcileError(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run")
 
     async def _revert_for_rerun(
         self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
@@ -422,10 +416,10 @@ class SQLStatementReconciler(CustomReconciler):
             message = (
                 "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
             )
-            raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message))
+            raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(SQLStatementSpec)
         if errors := SQL_STATEMENT.validate(spec) or SQL_STATEMENT.denials(spec, policy):
-            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
         return spec
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
@@ -447,7 +441,7 @@ class SQLStatementReconciler(CustomReconciler):
         account = claim.spec.identity.account
         if account.key != login.account.key:
             message = f"the statements have run in account {account.name}, and the ProviderConfig leads to another one"
-            raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message))
+            raise ReconcileError(Reason.ACCOUNT_CHANGED, message)
 
 
 def _provider_ref(ctx: ReconcileContext, spec: SQLStatementSpec) -> tuple[str, str]:

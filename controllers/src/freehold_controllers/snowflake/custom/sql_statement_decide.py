@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Literal
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec, ScriptProgress
 from freehold.snowflake.kinds.custom.sql_statement import (
     OUTCOME_ANNOTATION,
@@ -14,7 +14,6 @@ from freehold.snowflake.kinds.custom.sql_statement import (
     execute_changed_message,
     execute_hash,
 )
-from freehold.snowflake.planner.state import Blocked
 from freehold.snowflake.sql import script
 
 ScriptPurpose = Literal["execute", "update", "revert"]

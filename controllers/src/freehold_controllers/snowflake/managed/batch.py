@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from freehold.api.reasons import Reason
 from freehold.snowflake.client.errors import LoginFailed, OutcomeUnknown, SnowflakeError
-from freehold_controllers.snowflake.managed.errors import ReconcileError
+from freehold_controllers.common.errors import ReconcileError
 
 T = TypeVar("T")
 
@@ -40,11 +40,11 @@ def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> Recon
     This is the first real error or, if there is none, the first ReadOnly result, preferring one with a plan.
     """
     first = min(failures, key=_failure_rank)
-    plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.blocked.plan)
-    return ReconcileError(replace(first.blocked, plan=plan)) if isinstance(first, ReconcileError) else first
+    plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.plan)
+    return replace(first, plan=plan) if isinstance(first, ReconcileError) else first
 
 
 def _failure_rank(failure: ReconcileError | SnowflakeError) -> int:
-    if not isinstance(failure, ReconcileError) or failure.blocked.reason is not Reason.READ_ONLY:
+    if not isinstance(failure, ReconcileError) or failure.reason is not Reason.READ_ONLY:
         return 0
-    return 1 if failure.blocked.plan else 2
+    return 1 if failure.plan else 2

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding, Identity
 from freehold.claims import messages
 from freehold.claims.acquire import (
@@ -26,12 +26,11 @@ from freehold.claims.store import parse_claim
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.planner.state import Blocked
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.snowflake.managed import status
 from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 
 
 class Claimant(Protocol):
@@ -130,7 +129,7 @@ async def acquire_claims(
         if len(identities) > 1:
             # All or nothing. Unused claims would block other resources.
             await _release_unused(deps, await deps.store.list_by_holder(managed.holder))
-        raise ReconcileError(_blocked_by_holder(deps, managed, outcome))
+        raise ReconcileError.of(_blocked_by_holder(deps, managed, outcome))
     ours |= {claim.name: claim for claim in acquired}
     return HeldClaims(
         tuple(ClaimHandle(deps.store, ours[each.hash]) for each in identities),
@@ -147,12 +146,10 @@ async def _prune_claims(deps: Dependencies, managed: Claimant, identities: Seque
     for claim in stale.pinned:
         pinned, current = claim.spec.identity, identities[0]
         raise ReconcileError(
-            Blocked(
-                Reason.IDENTITY_CHANGED,
-                f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but computes "
-                f"to {current.fqn} in {current.account} now: nothing is sent. Change the manifest, reference or provider back, "
-                "or delete the resource and apply it again",
-            )
+            Reason.IDENTITY_CHANGED,
+            f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but computes "
+            f"to {current.fqn} in {current.account} now: nothing is sent. Change the manifest, reference or provider back, "
+            "or delete the resource and apply it again",
         )
     await _release_unused(deps, stale.unused)
     return stale.bound
@@ -193,7 +190,7 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
         return
     deps.tracker.track(managed.key, holder.resource_key)
     message = f"{declared}, which hasn't made it yet"
-    raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True))
+    raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
 
 
 async def _release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:

@@ -20,12 +20,11 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
-from freehold.snowflake.planner.state import Blocked
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec, ProviderConfigStatus, parse_duration
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import CachedSecret, SecretCache, credentials_secret_name
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,6 +185,4 @@ def _unverified_error(config: Object, suffix: str = "") -> ReconcileError:
 
 
 def _not_ready_error(message: str, *, suppress_event: bool = False) -> ReconcileError:
-    return ReconcileError(
-        Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True, suppress_event=suppress_event)
-    )
+    return ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True, suppress_event=suppress_event)

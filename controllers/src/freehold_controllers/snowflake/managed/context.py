@@ -29,16 +29,16 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.planner import state, validation
-from freehold.snowflake.planner.state import RECONCILE_NOW, Blocked
+from freehold.snowflake.planner.state import RECONCILE_NOW
 from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import REFERENCES_RESOLVED
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
 
 
@@ -73,12 +73,12 @@ class ManagedResource:
             spec = model.model_validate(manifest)
         except ValidationError as error:
             raise ReconcileError(
-                Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}")
+                Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
             ) from error
         if isinstance(spec, kind.spec):
             unsupported = (f"spec.{name}: {reason}" for name, reason in unsupported_fields(spec))
             if message := "; ".join([*unsupported, *validation.validate_spec(kind, spec)]):
-                raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, message))
+                raise ReconcileError(Reason.VALIDATION_FAILED, message)
         return cls(resource, kind, spec)
 
     @property
@@ -214,7 +214,7 @@ class Dependencies:
         async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
             if path.kind in self.disabled:
                 message = registry.disabled_reference_message(path.kind, namespace, name)
-                raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED))
+                raise ReconcileError(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED)
             self.tracker.track(dependent, Key(path.kind, namespace, name))
             cached = self.reflectors[path.kind].store.get((namespace, name))
             return cached or await fallback(path, namespace, name)
@@ -241,7 +241,7 @@ class Dependencies:
         )
 
     def record_event(
-        self, resource: Object, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
+        self, resource: Object, reason: str, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
     ) -> None:
         """Record an Event."""
         self.recorder.record(resource, type_, reason, message)

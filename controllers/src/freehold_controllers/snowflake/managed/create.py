@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Literal, TypeVar
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
@@ -20,9 +20,10 @@ from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import check_parents, missing_show_privilege
 from freehold.snowflake.planner import diff, hashes
-from freehold.snowflake.planner.state import Blocked, NameTaken, ObservedState, has_pending_create
+from freehold.snowflake.planner.state import NameTaken, ObservedState, has_pending_create
 from freehold_controllers.common.claim_handle import ClaimHandle
-from freehold_controllers.snowflake.managed.errors import ReconcileError, blocked_by_error, raise_if_blocked
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 V = TypeVar("V")
@@ -72,7 +73,7 @@ async def create(
             error.remedy = _permission_hint(client, error) or error.remedy
             if error.number in NOT_GRANTED_NUMBERS:
                 # Name the binding, because the resource may have others that were granted.
-                raise ReconcileError(
+                raise ReconcileError.of(
                     replace(blocked_by_error(error, client.target), reason=Reason.GRANT_NOT_EXECUTED)
                 ) from error
             raise
@@ -83,10 +84,10 @@ async def create(
     observed = await client.observe("shallow")
     if observed is None and (binding_statements := client.kind.filling):
         reason = Reason.GRANT_NOT_EXECUTED if binding_statements.granted else Reason.RECONCILE_ERROR
-        raise ReconcileError(Blocked(reason, f"{client.target} was accepted by Snowflake, and isn't shown"))
+        raise ReconcileError(reason, f"{client.target} was accepted by Snowflake, and isn't shown")
     observed = await observer.with_owner(client, observed) if observed and observed.has_created_on else None
     if observed is None or (client.target.binding is None and observed.owner != client.role):
-        raise ReconcileError(_owned_by_future_grant(client, observed))
+        raise ReconcileError.of(_owned_by_future_grant(client, observed))
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     await record_ownership(client, handle, "created", observed, force_new=force_new, value_hash=desired_hash)
     await _run_post_create_steps(client, handle, spec)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import resolves_to
 from freehold.claims.model import Claim, Holder
@@ -17,7 +17,6 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.planner.decide_deletion import also_revoked, check_children, decide_deletion
 from freehold.snowflake.planner.state import (
-    Blocked,
     Drop,
     Observe,
     ReconcileInput,
@@ -28,11 +27,11 @@ from freehold.snowflake.planner.state import (
 )
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import drop, prepare, update
 from freehold_controllers.snowflake.managed.batch import run_all
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
-from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.read_only import (
     read_only_claim_result,
@@ -62,7 +61,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
         held = await deps.store.list_by_holder(managed.holder)
         await run_all([partial(revoke_stale, deps, managed, each) for each in held])
     if deps.read_only:
-        raise ReconcileError(read_only_finalizer_result())
+        raise ReconcileError.of(read_only_finalizer_result())
     # Remove the finalizer last, so that a failure above leads to a retry.
     await finalizers.remove(deps.kube, path, managed.object, deps.manager)
 
@@ -115,7 +114,7 @@ async def revoke_stale(deps: Dependencies, managed: ManagedResource, claim: Clai
         await handle.transfer(decision.to)
         deps.record_event(managed.object, Reason.HANDED_OVER, f"{inputs} stays in Snowflake: {decision.to} owns it now")
     elif isinstance(decision, Blocked):
-        raise ReconcileError(decision)
+        raise ReconcileError.of(decision)
 
 
 async def _find_transfer_target(
@@ -201,11 +200,9 @@ async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle
     await _check_drop_permission(deps, managed, handle)
     if login.account.key != identity.account.key:
         raise ReconcileError(
-            Blocked(
-                Reason.ACCOUNT_CHANGED,
-                f"{identity.fqn} lives in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
-                f"{'/'.join(managed.provider)} leads to {login.account.name} ({login.account.key})",
-            )
+            Reason.ACCOUNT_CHANGED,
+            f"{identity.fqn} lives in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
+            f"{'/'.join(managed.provider)} leads to {login.account.name} ({login.account.key})",
         )
     details = frozenset(managed.kind.details) if managed.kind.spared else frozenset[str]()
     # Do not use the spec to redact errors. It may be incomplete during deletion.

@@ -13,7 +13,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Literal
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
 from freehold.base.sql import Sql
@@ -37,12 +37,12 @@ from freehold.snowflake.planner.decide_deletion import (
     recent_drops,
     retention_reason,
 )
-from freehold.snowflake.planner.state import Absence, Blocked, ReconcileInput
+from freehold.snowflake.planner.state import Absence, ReconcileInput
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import status, update
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, parse_status
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 _MAX_STATUS_WRITE_ATTEMPTS = 10
@@ -77,13 +77,13 @@ async def reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime
         if hourly_drop_limit(config) is None:
             return None
         if blocked := check_drop_limit(config, now):
-            raise ReconcileError(blocked)
+            raise ReconcileError.of(blocked)
         try:
             await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
         except Conflict:
             continue
         return now
-    raise ReconcileError(Blocked(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True))
+    raise ReconcileError(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True)
 
 
 async def cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
@@ -133,7 +133,7 @@ async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
             f"it can't be told whether kind {path.kind} itself is being deleted, which is to spare all objects:"
             f" {error.message}. Let Freehold read CustomResourceDefinition {name}"
         )
-        raise ReconcileError(Blocked(Reason.DELETE_BLOCKED, message, retryable=True)) from error
+        raise ReconcileError(Reason.DELETE_BLOCKED, message, retryable=True) from error
 
 
 async def apply_deletion_settings(
@@ -174,7 +174,7 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
     for kind in (CLAIM.kind, *KINDS):
         if kind not in deps.disabled and not deps.reflectors[kind].complete:
             message = f"it isn't known yet what lies inside {identity.fqn}: resources of kind {kind} are still listed"
-            raise ReconcileError(Blocked(Reason.DELETING, message))
+            raise ReconcileError(Reason.DELETING, message)
     claims = [
         (name, holder)
         for name, holder in deps.claim_index.children_of(identity)
@@ -234,7 +234,7 @@ async def check_droppable(
         child_names = child_resources(deps, managed, identity)
         blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
     if blocked is not None:
-        raise ReconcileError(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
+        raise ReconcileError.of(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
 
 
 async def drop(
@@ -292,7 +292,7 @@ async def drop(
     if isinstance(after, Observation) and client.is_same_instance(after, observed):
         # REVOKE succeeds without effect on privileges that another role granted.
         await _cancel_drop(deps, managed, handle, reserved_at, after)
-        raise ReconcileError(blocked_revoke_ineffective(client.target, client.role, after))
+        raise ReconcileError.of(blocked_revoke_ineffective(client.target, client.role, after))
     outcome = (
         f"returned to role {client.role}"
         if client.kind.reverts_on_delete(managed.spec)
@@ -345,7 +345,7 @@ async def explain_drop_error(client: ExternalClient, error: SnowflakeError) -> E
         # Fall back to the original error if the query fails, for example without a warehouse.
         with suppress(SnowflakeError):
             if dependents := await list_blocking_objects(client, blocker):
-                return ReconcileError(blocked_in_use(client.target, blocker, dependents))
+                return ReconcileError.of(blocked_in_use(client.target, blocker, dependents))
     return error
 
 

@@ -1,34 +1,14 @@
-"""The error that ends a reconcile early, and the mapping of Snowflake and configuration errors to reasons."""
+"""Mapping of Snowflake and configuration errors to reasons."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
 
-from freehold.api.reasons import RETRYABLE, Reason
+from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, RoleNotGranted, SnowflakeError
-from freehold.snowflake.planner.state import Blocked
 from freehold_controllers.common.status import DELETE_BLOCKED
-
-
-class ReconcileError(Exception):
-    """A reconcile cannot continue.
-
-    Attributes:
-        blocked: The reason and message to report in the status.
-    """
-
-    def __init__(self, blocked: Blocked) -> None:
-        super().__init__(blocked.message)
-        self.blocked = blocked
-
-
-def raise_if_blocked(blocked: Blocked | None) -> None:
-    """Raise `ReconcileError` unless `blocked` is None."""
-    if blocked is not None:
-        raise ReconcileError(blocked)
-
 
 _REASON_BY_ERROR_CLASS: Mapping[ErrorClass, Reason] = {
     ErrorClass.TERMINAL: Reason.TERMINAL_ERROR,

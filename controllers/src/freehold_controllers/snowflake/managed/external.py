@@ -22,9 +22,9 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.planner.state import Absence, Blocked
+from freehold.snowflake.planner.state import Absence
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 
 STEP_WAIT_TIMEOUT = timedelta(seconds=60)
 """Maximum time to wait for a step's effect to appear in SHOW."""
@@ -107,7 +107,7 @@ class ExternalClient(Observer):
         )
         if not same:
             raise ReconcileError(
-                Blocked(Reason.RECONCILE_ERROR, f"{self.target} was replaced while it was worked on", retryable=True)
+                Reason.RECONCILE_ERROR, f"{self.target} was replaced while it was worked on", retryable=True
             )
 
     async def should_run(self, step: Step) -> bool:
@@ -145,11 +145,9 @@ class ExternalClient(Observer):
                         return
                     await asyncio.sleep(_POLL_INTERVAL_SECONDS)
         raise ReconcileError(
-            Blocked(
-                Reason.RECONCILE_ERROR,
-                f"{self.target} shows {column} {actual} and not yet {value} after "
-                f"{STEP_WAIT_TIMEOUT.total_seconds():g} seconds: wait for what keeps it, for example a running query, or end it",
-            )
+            Reason.RECONCILE_ERROR,
+            f"{self.target} shows {column} {actual} and not yet {value} after "
+            f"{STEP_WAIT_TIMEOUT.total_seconds():g} seconds: wait for what keeps it, for example a running query, or end it",
         )
 
 

@@ -34,13 +34,13 @@ from freehold.snowflake.model.references import (
 from freehold.snowflake.model.secrets import SecretInput, SecretKeyReference, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists
-from freehold.snowflake.planner.state import Blocked, format_names
+from freehold.snowflake.planner.state import format_names
 from freehold.snowflake.planner.validation import validate_resolved_references
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 
 
 async def resolve_references(managed: ManagedResource, account: str, get: ResourceGetter) -> ManagedResource:
@@ -65,7 +65,7 @@ async def resolve_references(managed: ManagedResource, account: str, get: Resour
         return managed
     spec = with_resolved_names(managed.spec, names)
     if errors := validate_resolved_references(managed.kind, spec):
-        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
+        raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
     return replace(managed, spec=spec)
 
 
@@ -167,14 +167,13 @@ def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event:
         keeps_ready: The dependency still exists, so an object already created with it is unaffected.
         suppress_event: The dependency is still becoming ready, so no Event is needed.
     """
-    stop = Blocked(
+    return ReconcileError(
         Reason.DEPENDENCY_NOT_READY,
         message,
         keeps_ready=keeps_ready,
         suppress_event=suppress_event,
         condition=REFERENCES_RESOLVED,
     )
-    return ReconcileError(stop)
 
 
 async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:
@@ -187,7 +186,7 @@ async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolve
     try:
         outcome = await resolve(managed.kind, managed.object.namespace, managed.spec, get)
     except InvalidName as error:
-        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, str(error))) from error
+        raise ReconcileError(Reason.VALIDATION_FAILED, str(error)) from error
     # Check permissions first, so that errors do not reveal whether a forbidden reference exists.
     if outcome.provider is not None:
         names = outcome.names if isinstance(outcome, Resolved) else ()
@@ -212,7 +211,7 @@ async def check_permission(
     """
     provider = await resolve_provider(dependent.namespace, spec, deps.getter_for(dependent))
     if isinstance(provider, Unresolved):
-        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True))
+        raise ReconcileError(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True)
     await _check_allowlists(provider, deps, dependent, usage)
 
 
@@ -224,7 +223,7 @@ async def _check_allowlists(
         usage = replace(usage, labels=namespace.labels)
     provider_key, allowed = (provider.namespace, provider.name), deps.allowed_privileged_roles
     if denied := allowlists.check_access(provider.spec, provider_key, usage, allowed_privileged_roles=allowed):
-        raise ReconcileError(Blocked(Reason(denied.reason), denied.message))
+        raise ReconcileError(Reason(denied.reason), denied.message)
 
 
 def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:
@@ -236,11 +235,11 @@ def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Ident
     provider = f"ProviderConfig {resolved.provider.namespace}/{resolved.provider.name}"
     if not resolved.identities:
         message = f"{provider} has no proven account any more"
-        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True))
+        raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True)
     (account,) = {each.account for each in resolved.identities}
     if account != login.account.key:
         message = f"{provider} leads to {account} now, the log-in to {login.account.key}"
-        raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message, retryable=True))
+        raise ReconcileError(Reason.ACCOUNT_CHANGED, message, retryable=True)
     return resolved.identities
 
 

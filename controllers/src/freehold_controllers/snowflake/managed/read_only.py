@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from prometheus_client import Gauge
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.kube.objects import Key
@@ -17,7 +17,6 @@ from freehold.snowflake.observer.preflight import check_parents
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     Create,
     InSync,
     ReconcileInput,
@@ -28,9 +27,9 @@ from freehold.snowflake.planner.state import (
     Update,
 )
 from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import drop
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.update import update_lockout_blocker
 
@@ -64,7 +63,7 @@ async def dry_run(
     drop_statements: Sequence[Sql] = ()
     match decision, state:
         case Blocked() as blocked, _:
-            raise ReconcileError(blocked)
+            raise ReconcileError.of(blocked)
         case (InSync() | ReportDrift()) as result, Observation() if _ownership_proof(simulated) == _ownership_proof(
             inputs
         ):
@@ -80,7 +79,7 @@ async def dry_run(
         simulated, decision, state, force=managed.force_destroy, drop_statements=drop_statements
     )
     plan = await grants.with_suspension(client, managed.spec, statements)
-    raise ReconcileError(plan if isinstance(plan, Blocked) else read_only_result(plan))
+    raise ReconcileError.of(plan if isinstance(plan, Blocked) else read_only_result(plan))
 
 
 def _ownership_proof(inputs: ReconcileInput) -> OwnershipProof | None:

@@ -15,7 +15,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
-from freehold.api.reasons import POLLED, RETRYABLE, WAITING, Reason
+from freehold.api.reasons import POLLED, RETRYABLE, WAITING, Blocked, Reason
 from freehold.base import context
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
@@ -38,7 +38,6 @@ from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
     Absence,
-    Blocked,
     ClearIntent,
     Create,
     InSync,
@@ -54,6 +53,7 @@ from freehold.snowflake.planner.state import (
 )
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.metrics import LastSuccessMetrics
 from freehold_controllers.common.status import is_healthy
 from freehold_controllers.runtime.fair_queue import Priority
@@ -81,12 +81,7 @@ from freehold_controllers.snowflake.managed.context import (
 )
 from freehold_controllers.snowflake.managed.create import create, record_ownership, with_ownership_details
 from freehold_controllers.snowflake.managed.delete import delete, revoke_stale
-from freehold_controllers.snowflake.managed.errors import (
-    ReconcileError,
-    blocked_by_error,
-    deletion_blocked,
-    deletion_blocked_by_error,
-)
+from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.read_only import PlanMetrics, dry_run
 from freehold_controllers.snowflake.managed.shard_key import check_shard
@@ -160,7 +155,7 @@ class ReconcileRun:
         # added only read, so a crash leaves nothing behind.
         managed = ManagedResource.parse(writer.resource, self._kind)
         if blocked := check_paused(managed.spec):
-            raise ReconcileError(blocked)
+            raise ReconcileError.of(blocked)
         # Get the login before resolving names, because an identity includes the verified account.
         login = await deps.connector.login(managed.key, *managed.provider, deleting=False)
         # Check names and permissions before references, so that a denied resource cannot probe what exists.
@@ -281,7 +276,7 @@ class ReconcileRun:
             state = await client.observe_or_absence(self._depth, not_before=self._not_before)
             decision = decide(self._build_input(managed, client, None), state)
             if isinstance(decision, Blocked):
-                raise ReconcileError(decision)
+                raise ReconcileError.of(decision)
             if isinstance(state, Observation):
                 results.append(ObjectResult(client.target, InSync(), state))
         await writer.report_success(managed.spec, login, results)
@@ -368,12 +363,12 @@ class ReconcileRun:
                     if isinstance(state, Observation):
                         await handle.finish_rebind(hashes.observed_value_hash(self._kind, state))
                 case Blocked() as blocked, _:
-                    raise ReconcileError(blocked)
+                    raise ReconcileError.of(blocked)
                 case (InSync() | ReportDrift()) as result, Observation() as observed:
                     # A crash or lost response may have left two values of the binding recorded as ours.
                     await handle.finish_rebind(hashes.observed_value_hash(self._kind, observed))
                     return result, observed
-        raise ReconcileError(Blocked(Reason.RECONCILE_ERROR, f"{client.target} keeps changing while it is worked on"))
+        raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing while it is worked on")
 
     async def _decide(self, reconcile_input: ReconcileInput, state: ObservedState | None) -> Decision:
         decision = decide(reconcile_input, state)
@@ -415,7 +410,7 @@ class ReconcileRun:
         writer, before = self.status_writer, handle.spec
         if not self._deps.in_flight.may_create(handle.uid, before.mark, self._kind.statement_limit):
             message = f"a CREATE of {client.target} by another process may still be under way, which must be over first"
-            raise ReconcileError(Blocked(Reason.RECONCILE_ERROR, message, retryable=True))
+            raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
         window = self._deps.in_flight.create_window(self._kind.statement_limit)
         state = await create(client, handle, managed.spec, window=window, force_new=managed.force_new)
         if isinstance(state, NameTaken):
@@ -513,7 +508,7 @@ class ManagedReconciler:
         try:
             await run.delete() if resource.deleting else await run.reconcile()
         except ReconcileError as failure:
-            blocked = failure.blocked
+            blocked: Blocked = failure
         except InvalidName as error:
             blocked = Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {error}")
         except (SnowflakeError, ConfigurationError) as error:

@@ -13,7 +13,7 @@ from typing import Literal
 
 from prometheus_client import Counter
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import Holder
 from freehold.kube.conditions import has_condition
 from freehold.kube.objects import Object
@@ -23,7 +23,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.state import Blocked, InSync, ReportDrift, Update, format_names
+from freehold.snowflake.planner.state import InSync, ReportDrift, Update, format_names
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common import status
 from freehold_controllers.common.status import (
@@ -171,7 +171,7 @@ class StatusWriter:
             if diffs:
                 self.record_event(reason, "; ".join(each.corrected_message for each in diffs))
 
-    def record_event(self, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+    def record_event(self, reason: str, message: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
         """Record an Event on the resource, and count drift corrections."""
         if reason is Reason.DRIFT_CORRECTED:
             self._corrections.inc()

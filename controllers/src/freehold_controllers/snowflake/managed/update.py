@@ -12,7 +12,7 @@ import re
 from collections.abc import AsyncIterator, Iterable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import split
 from freehold.base.identity import Identity, digest
 from freehold.snowflake.client.credentials import KeyPair
@@ -25,10 +25,10 @@ from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import grants
 from freehold.snowflake.planner import decide_deletion, statements
 from freehold.snowflake.planner.simulate import create_or_alter_statement
-from freehold.snowflake.planner.state import Absence, Blocked, Update
+from freehold.snowflake.planner.state import Absence, Update
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 _log = logging.getLogger(__name__)
@@ -96,7 +96,7 @@ async def suspended_for_transfer(
         yield
         return
     if isinstance(running, Blocked):
-        raise ReconcileError(running)
+        raise ReconcileError.of(running)
     await handle.record_suspended((running.target.name.text,))
     try:
         await client.execute(running.suspend)
@@ -176,7 +176,7 @@ async def update(
                 # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
                 # reports what is needed.
                 message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
-                raise ReconcileError(Blocked(Reason.RECONCILE_ERROR, message, retryable=True)) from error
+                raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
         else:
             deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
             return

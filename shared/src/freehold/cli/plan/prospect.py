@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import OwnershipProof
 from freehold.cli.plan.login import PlanLogin
 from freehold.cli.plan.output import PlanAction, PlanEntry
@@ -23,7 +23,6 @@ from freehold.snowflake.planner.decide_deletion import (
 from freehold.snowflake.planner.simulate import FinalDecision, plan_statements, simulate
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     Create,
     Drop,
     InSync,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
@@ -25,7 +25,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.state import Blocked, has_pending_create, matches_ownership
+from freehold.snowflake.planner.state import has_pending_create, matches_ownership
 from freehold.snowflake.sql import bindings
 
 ObserverFactory = Callable[[Name | Binding], Observer]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -19,7 +19,7 @@ from freehold.snowflake.observer import grants
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.decide_deletion import blocked_by_foreign_attachments, blockers_to_check, drop_blocker
-from freehold.snowflake.planner.state import Absence, Blocked, ReconcileInput
+from freehold.snowflake.planner.state import Absence, ReconcileInput
 
 _CONTAINER_KINDS = ("Database", "Schema")
 """Container kinds, outermost first."""

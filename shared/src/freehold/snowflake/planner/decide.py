@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.snowflake.model.kind import NO_TIMESTAMP
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Change
@@ -14,7 +14,6 @@ from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
     RECONCILE_NOW,
     Absence,
-    Blocked,
     ClearIntent,
     Create,
     InSync,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Sequence
 from datetime import datetime, timedelta
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec
 from freehold.claims.rules import TRANSFER_ANNOTATION
 from freehold.kube.objects import Object
@@ -16,7 +16,6 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     Drop,
     Observe,
     ObservedState,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from freehold.api.reasons import Blocked
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.kind import Kind
@@ -16,7 +17,6 @@ from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     ClearIntent,
     Create,
     InSync,

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from typing import Literal
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.claims.model import ClaimSpec, Holder, OwnershipProof
 from freehold.claims.rules import TRANSFER_ANNOTATION, transfer_target
@@ -188,33 +188,6 @@ class Release:
 
     retained: bool
     message: str
-
-
-@dataclass(frozen=True, slots=True)
-class Blocked:
-    """Send nothing and report the reason.
-
-    Attributes:
-        reason: Condition reason.
-        message: The problem and its remedy.
-        keeps_ready: The cause is unrelated to the object, so its readiness is unchanged.
-        retryable: The cause may resolve itself, regardless of `reason`.
-        delay_first_retry: Back off before the first retry as well.
-        suppress_event: The cause is already being handled, so no warning Event is needed.
-        condition: Type of an additional condition to set to False.
-        trace: IDs that differ on each attempt, for the Event and the log.
-        plan: Redacted statements that were not sent because of ReadOnly mode.
-    """
-
-    reason: Reason
-    message: str
-    keeps_ready: bool = False
-    retryable: bool = False
-    delay_first_retry: bool = False
-    suppress_event: bool = False
-    condition: str | None = None
-    trace: str = ""
-    plan: tuple[str, ...] = ()
 
 
 def blocked_in_flight(subject: ReconcileInput) -> Blocked:

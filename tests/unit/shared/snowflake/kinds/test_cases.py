@@ -27,6 +27,7 @@ from typing import Any
 import pytest
 import yaml
 
+from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
@@ -40,7 +41,7 @@ from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.simulate import plan_statements, simulate
-from freehold.snowflake.planner.state import Absence, Blocked, Drop, ReconcileInput
+from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
 from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from freehold.api.reasons import Blocked
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
@@ -17,7 +18,6 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.preflight import check_parents, missing_show_privilege, parents_given_by_name
-from freehold.snowflake.planner.state import Blocked
 from freehold.snowflake.sql.query_tag import QueryTag
 from tests.harness.fakes.reconciler import SETTINGS
 from tests.harness.fakes.stub_kinds import TABLE

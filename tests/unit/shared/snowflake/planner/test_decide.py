@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
 from freehold.snowflake.kinds.registry import KINDS
@@ -30,7 +30,6 @@ from freehold.snowflake.planner.decide_deletion import (
 from freehold.snowflake.planner.hashes import observed_value_hash
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     ClearIntent,
     Create,
     Drop,

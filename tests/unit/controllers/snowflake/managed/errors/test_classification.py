@@ -8,12 +8,11 @@ from typing import Literal
 
 import pytest
 
-from freehold.api.reasons import RETRYABLE, Reason
+from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.kube.objects import Object
 from freehold.snowflake.client import errors
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, OutcomeUnknown, SnowflakeError
-from freehold.snowflake.planner.state import Blocked
 from freehold_controllers.snowflake.managed.context import cross_namespace_provider
 from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
 

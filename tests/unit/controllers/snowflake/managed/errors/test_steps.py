@@ -19,8 +19,8 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.planner import diff, statements
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import external
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from tests.harness.fakes.reconciler import SETTINGS
 

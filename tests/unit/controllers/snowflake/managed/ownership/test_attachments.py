@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.snowflake.kinds.security.network_policy_attachment import (
@@ -21,7 +21,6 @@ from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.state import (
     Absence,
-    Blocked,
     Create,
     Drop,
     InSync,

@@ -15,10 +15,10 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.bindings import grant, object_part
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import prepare
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 from tests.harness.fakes.stub_kinds import ALL_KINDS, GRANT, OWNERSHIP, ROLE_ASSIGNMENT, TABLE
 
@@ -116,7 +116,7 @@ class ClaimsEnv(ReconcilerEnv):
         """Return the reason and message of the error that acquiring the claims raises."""
         with pytest.raises(ReconcileError) as raised:
             await self.acquire(managed)
-        return raised.value.blocked.reason, raised.value.blocked.message
+        return raised.value.reason, raised.value.message
 
     @property
     def holders(self) -> dict[str, str]:

@@ -22,11 +22,11 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
 from freehold_controllers.common.claim_gc import collect_once
 from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.claims import check_ownership_recorded
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from tests.harness.fakes.reconciler import (
     IN_FLIGHT_SECONDS,
     START_TIME,
@@ -75,8 +75,8 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
         return
     with pytest.raises(ReconcileError) as raised:
         await check
-    assert raised.value.blocked.reason is Reason.DEPENDENCY_NOT_READY
-    assert "is declared by Table n/t, which hasn't made it yet" in raised.value.blocked.message
+    assert raised.value.reason is Reason.DEPENDENCY_NOT_READY
+    assert "is declared by Table n/t, which hasn't made it yet" in raised.value.message
 
 
 def crash_free_env() -> ReconcilerEnv:

@@ -14,10 +14,10 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import CachedSecret, SecretCache
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.connector import Connector, ResyncIntervals, VerifiedLogin
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 REQUESTER = Key("Warehouse", "n", "x")
@@ -161,7 +161,7 @@ async def test_event_is_suppressed_only_while_provider_awaits_verification(env: 
         env.configs["n", "default"].raw["status"]["conditions"] = conditions
         with pytest.raises(ReconcileError) as raised:
             await env.login()
-        assert raised.value.blocked.suppress_event is suppressed
+        assert raised.value.suppress_event is suppressed
 
 
 async def test_login_is_reused_when_secret_value_is_unchanged(env: ConnectorEnv) -> None:
@@ -178,8 +178,8 @@ async def test_changed_secret_value_waits_for_verification_and_keeps_ready(
     for _ in range(2):
         with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret") as raised:
             await env.login()
-        assert raised.value.blocked.keeps_ready
-        assert raised.value.blocked.suppress_event
+        assert raised.value.keeps_ready
+        assert raised.value.suppress_event
 
 
 async def test_unverified_secret_is_not_used_for_first_login(env: ConnectorEnv) -> None:

@@ -11,9 +11,9 @@ import pytest
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from freehold_controllers.snowflake.managed.prepare import resolve_references
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
@@ -61,7 +61,7 @@ async def _resolve(target: Object | None) -> ManagedResource:
 async def test_unusable_reference_is_reported(target: Object | None, message: str) -> None:
     with pytest.raises(ReconcileError) as raised:
         await _resolve(target)
-    assert str(raised.value.blocked.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
+    assert str(raised.value.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
 
 
 async def test_reference_resolves_to_name_in_snowflake() -> None:
@@ -176,8 +176,8 @@ async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str 
         await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
     cycle_text = cycle and " -> ".join(f"Warehouse team/{name}" for name in cycle.split(" -> "))
     told = f"waits for this resource in turn ({cycle_text}): leave one" if cycle else "isn't reconciled yet"
-    assert told in raised.value.blocked.message
-    assert raised.value.blocked.suppress_event is not bool(cycle)
+    assert told in raised.value.message
+    assert raised.value.suppress_event is not bool(cycle)
 
 
 @pytest.mark.parametrize(
@@ -221,4 +221,4 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bo
         return
     with pytest.raises(ReconcileError) as raised:
         await resolve_references(managed, "ORG.ACC", get)
-    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in raised.value.blocked.message
+    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in raised.value.message

@@ -8,8 +8,8 @@ import pytest
 
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.errors import ReconcileError
 from tests.harness.fakes.stub_kinds import TASK
 
 
@@ -21,8 +21,8 @@ def task(**metadata: Any) -> Object:
 def test_invalid_spec_stops_with_validation_errors() -> None:
     with pytest.raises(ReconcileError) as caught:
         ManagedResource.parse(task(), TASK)
-    assert caught.value.blocked.reason is Reason.VALIDATION_FAILED
-    assert "spec.schedule: '1 DAY' is no schedule" in caught.value.blocked.message
+    assert caught.value.reason is Reason.VALIDATION_FAILED
+    assert "spec.schedule: '1 DAY' is no schedule" in caught.value.message
 
 
 def test_resource_with_invalid_spec_can_be_deleted() -> None:

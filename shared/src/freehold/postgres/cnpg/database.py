@@ -13,8 +13,10 @@ from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import UNCHANGED, KeyedList, Leaf, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
 
-EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION = "freehold.dev/extensions", "freehold.dev/schemas"
-"""Annotations that record the list items we manage. They are written with the lists. Other items are preserved."""
+EXTENSIONS_ANNOTATION = "freehold.dev/extensions"
+"""Annotation on a CloudNativePG Database with the extensions that Freehold manages. Other items are preserved."""
+SCHEMAS_ANNOTATION = "freehold.dev/schemas"
+"""The same for schemas. Both are written together with their lists."""
 
 DEFAULT_TEMPLATE = "template0"
 """The template that contains no user data."""

@@ -22,7 +22,8 @@ import yaml
 
 from benchmarks.harness.admission_environment import LAST_APPLIED
 from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until
-from freehold.claims.model import CLAIM, HOLDER_LABEL, ClaimSpec
+from freehold.api.annotations import HOLDER_LABEL
+from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import KubeClient
 from freehold.kube.transport import build_url
 from freehold.snowflake.kinds.databases.schema import SCHEMA

@@ -7,8 +7,8 @@ from typing import Annotated, Any, Literal
 from pydantic import ConfigDict, Field, NonNegativeInt, PositiveInt
 
 from freehold.api.model import Model
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import OPTIONAL_KINDS
-from freehold.claims.messages import OwnerDetail
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, DEFAULT_CONTROLLER_RATE_LIMIT, RateLimit
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
 from freehold.telemetry.logs import Format

@@ -12,6 +12,7 @@ from inspect import cleandoc
 from types import MappingProxyType
 from typing import Any
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.api.resource import Domain, Resource
 from freehold.catalog.crd import NOT_SUPPORTED, build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
@@ -21,7 +22,6 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, Property, SpecField
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 Destinations = Mapping[str, tuple[str, str]]

@@ -15,7 +15,7 @@ from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, SpecField, Target
 from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
-from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.statements import build_create
 from freehold.snowflake.sql.datatypes import signature
 
 SAMPLES = Path(__file__).parents[2] / "docs/samples"
@@ -125,7 +125,7 @@ def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    return diff.build_create(kind, sample_target(kind, parts), with_resolved_names(model, names)).text
+    return build_create(kind, sample_target(kind, parts), with_resolved_names(model, names)).text
 
 
 def alterable_change(kind: Kind) -> dict[str, Any] | None:

@@ -10,10 +10,11 @@ import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from freehold.api.annotations import CONTROLLER_LABEL
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.kube.lease import lease_duration_seconds
 from freehold.kube.objects import Object
-from freehold.kube.sharding import CONTROLLER_LABEL, ShardAssignment, lease_holder
+from freehold.kube.sharding import ShardAssignment, lease_holder
 from freehold_devstack.snowflake.engine.journal import JournalEntry
 
 LeaseVersion = tuple[float, Object]

@@ -13,8 +13,9 @@ from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.base.sql import Sql
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import RESOURCES
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, Account
 from freehold.claims.store import ClaimStore
 from freehold.kube.events import EventRecorder
@@ -364,7 +365,7 @@ def build_dependencies(
         kube=kube,
         namespace="freehold",
         manager="freehold-account",
-        store=ClaimStore(kube),
+        store=ClaimStore(kube, resolve_holder),
         snowflake=snowflake,
         connector=FakeConnector(account),
         secrets=FakeSecrets(secrets or {}),

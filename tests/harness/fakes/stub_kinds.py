@@ -9,7 +9,7 @@ from typing import Any
 
 from pydantic import Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, Reference, ResourceRef
 from freehold.api.model import Model
 from freehold.api.resource import Domain
 from freehold.base import schedules
@@ -18,7 +18,7 @@ from freehold.base.identity import Binding
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.fields import checked, prop, ref
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import BindingsResolver, ResourceRef, Scope, resolve_reference
+from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_reference
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes, lexer, privileges
 

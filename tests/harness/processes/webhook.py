@@ -20,6 +20,7 @@ from kubernetes_asyncio.client import Configuration
 from kubernetes_asyncio.config import load_kube_config
 
 from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import Claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
@@ -290,7 +291,9 @@ class VerifiedAccount:
 
     async def claim(self, database: str) -> Claim | None:
         """Return the claim on a database in this account, or None."""
-        return await ClaimStore(self.kube).read(Identity(self.key.upper(), "DATABASE", Name((database,))).hash)
+        return await ClaimStore(self.kube, resolve_holder).read(
+            Identity(self.key.upper(), "DATABASE", Name((database,))).hash
+        )
 
     async def create(self, body: Mapping[str, Any]) -> Object | ApiError:
         """Create a resource. An API error is returned instead of raised."""

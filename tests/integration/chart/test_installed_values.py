@@ -19,7 +19,7 @@ from pathlib import Path
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from freehold_controllers.common.finalizers import IN_USE
+from freehold.api.annotations import IN_USE
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from tests.harness.processes.chart import NAMESPACE

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import Acquired, acquire, acquire_all
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
@@ -24,7 +25,7 @@ def holder(namespace: str) -> Holder:
 
 
 async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: KubeClient, namespace: str) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     identity = Identity(f"R.{namespace}", "TABLE", Name(("D", "S", "orders")))
     acquired = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
     assert isinstance(acquired, Acquired)
@@ -47,7 +48,7 @@ async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: Kub
     ],
 )
 async def test_every_identity_round_trips(kube: KubeClient, namespace: str, name: Name | Binding) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     identity = Identity(f"R.{namespace}", "X", name)
     await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
     read = await store.read(identity.hash)
@@ -57,7 +58,7 @@ async def test_every_identity_round_trips(kube: KubeClient, namespace: str, name
 
 
 async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     one, other = (Identity(f"R.{namespace}", "X", Name((name,))) for name in ("A", "B"))
     outcome = await acquire_all(store, [new_claim(one, "ACME.PROD", holder(namespace))])
     assert isinstance(outcome, tuple)

@@ -11,7 +11,7 @@ import pytest
 
 from freehold.base import context
 from freehold.base.sql import keywords
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.kube.client import KubeClient
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.sql import catalog

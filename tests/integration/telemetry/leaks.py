@@ -7,12 +7,12 @@ import json
 import secrets
 from collections.abc import Iterator, Mapping
 
+from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model, nested_model
 from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import LEASES
 from freehold.kube.transport import build_url
-from freehold.snowflake.model.secrets import SecretKeyReference
 from tests.integration.telemetry.environment import TelemetryEnvironment
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import garbage_collect
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
@@ -84,7 +85,7 @@ async def test_loser_of_resource_name_race_keeps_no_claim(account: VerifiedAccou
         (winner,), losers = await create_concurrently(account, bodies)
         assert all(isinstance(error, AlreadyExists) for error in losers)
         async with account.deployment.as_component("account") as kube:
-            later = ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD)
+            later = ClaimStore(kube, resolve_holder, now=lambda: kube.server_time + GRACE_PERIOD)
             for each in databases:
                 if claim := await account.claim(each):
                     await garbage_collect(later, claim.name)
@@ -132,8 +133,10 @@ async def test_claim_of_resource_denied_by_quota_is_available_after_garbage_coll
     body = account.database(account.deployment.namespaces[0], "mine", "QUOTA")
     assert isinstance(await account.create(body), ApiError)
     async with account.deployment.as_component("account") as kube:
-        assert not await garbage_collect(ClaimStore(kube), orphaned.name)
-        assert await garbage_collect(ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD), orphaned.name)
+        assert not await garbage_collect(ClaimStore(kube, resolve_holder), orphaned.name)
+        assert await garbage_collect(
+            ClaimStore(kube, resolve_holder, now=lambda: kube.server_time + GRACE_PERIOD), orphaned.name
+        )
     assert isinstance(await account.create(body), Object)
     claim = await account.claim("QUOTA")
     assert claim is not None

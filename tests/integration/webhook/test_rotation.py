@@ -15,9 +15,9 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import SECRETS, VALIDATING_WEBHOOK_CONFIGURATIONS
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
@@ -183,7 +183,8 @@ async def run_replica(deployment: WebhookDeployment, kube: KubeClient, folder: P
     deployment.issue().write(folder, "tls")
     certificates = WebhookCertificate(folder)
     server = AdmissionServer(
-        AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[], timeout=25), strict=True
+        AdmissionValidator(ClaimStore(kube, resolve_holder), live_getter(kube), allowed_hosts=[], timeout=25),
+        strict=True,
     )
     async with server.serve(0, certificates, host="127.0.0.1") as port:
         yield InProcessReplica(SelfSignedCertificates(kube, deployment.name, SECRET, folder), certificates, port)

@@ -9,11 +9,11 @@ from datetime import timedelta
 import aiohttp
 import orjson
 
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import OwnershipProof
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold_devstack.pki import LocalCA
@@ -75,7 +75,7 @@ async def test_recreated_holder_keeps_proof_of_ownership(account: VerifiedAccoun
     namespace = account.deployment.namespaces[0]
     body = account.database(namespace, "again", "AGAIN")
     first = await account.create(body)
-    store = ClaimStore(account.controller)
+    store = ClaimStore(account.controller, resolve_holder)
     claim = await account.claim("AGAIN")
     assert claim is not None
     proof = OwnershipProof(how="created", created_on=store.now(), role="FREEHOLD", time=store.now())
@@ -110,7 +110,7 @@ async def test_orphaned_claim_is_acquired_after_grace_period(account: VerifiedAc
         old=None,
     )
     async with account.deployment.as_component("webhook") as kube:
-        later = ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD + timedelta(seconds=2))
+        later = ClaimStore(kube, resolve_holder, now=lambda: kube.server_time + GRACE_PERIOD + timedelta(seconds=2))
         admission = AdmissionValidator(later, live_getter(kube), allowed_hosts=[])
         assert (await admission.review(request)).outcome is Outcome.ALLOWED
     claim = await account.claim("VANISHING")

@@ -11,8 +11,10 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, TypeVar
 
+from freehold.api.annotations import FINALIZER
 from freehold.base import context
 from freehold.base.sql import Sql
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import garbage_collect
 from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
@@ -21,7 +23,6 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
@@ -120,7 +121,7 @@ class ModelEnvironment:
     def collect_claims(self) -> None:
         """Garbage-collect claims that have no holder and record no ownership."""
         for each in [claim.name for claim in self.users.claims]:
-            self.wait(garbage_collect(ClaimStore(self.kube), each))
+            self.wait(garbage_collect(ClaimStore(self.kube, resolve_holder), each))
 
     def wait(self, work: Coroutine[Any, Any, T]) -> T:
         return self._loop.run_until_complete(work)

@@ -7,9 +7,10 @@ from typing import Any
 
 from freehold.api.common import Reference
 from freehold.api.resource import ResourceType
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes
@@ -107,7 +108,9 @@ class SimulatedUsers:
     def _denied(self, path: ResourceType, new: Object, old: Object | None) -> bool:
         operation = "UPDATE" if old else "CREATE"
         request = AdmissionRequest("", operation, path.group, path.kind, new.namespace, "", "", False, new, old)  # type: ignore[arg-type]
-        admission = AdmissionValidator(ClaimStore(self._kube), live_getter(self._kube), allowed_hosts=())
+        admission = AdmissionValidator(
+            ClaimStore(self._kube, resolve_holder), live_getter(self._kube), allowed_hosts=()
+        )
         return self._wait(admission.review(request)).outcome is Outcome.DENIED
 
     # --- Queries ---

@@ -6,6 +6,7 @@ import random
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.base import sql
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.custom import field_export
@@ -13,7 +14,6 @@ from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExpo
 from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators import hostile_strings, prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree

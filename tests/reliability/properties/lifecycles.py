@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Any
 
+from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
-from freehold.snowflake.planner.state import RECONCILE_NOW
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.properties.custom_kinds import assert_no_exportable_secret
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment

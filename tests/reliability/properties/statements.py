@@ -10,8 +10,9 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Change, Target, values_to_compare
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner import diff, statements
+from freehold.snowflake.planner import statements
 from freehold.snowflake.planner.hashes import field_hashes
+from freehold.snowflake.planner.statements import build_drop
 
 
 def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
@@ -24,7 +25,7 @@ def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
     yield from (query(target) for query in kind.details.values())
     yield from (each.query(target) for each in kind.content)
     if kind.filling is None:
-        yield diff.build_drop(kind, target)
+        yield build_drop(kind, target)
     elif (
         target.binding
         and kind.filling.named is BindingStatements.named

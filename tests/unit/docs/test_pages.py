@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
-from freehold.claims.declaration import CustomKind
 from freehold.cli.manifests import spec_errors
+from freehold.custom_kind import CustomKind
 from release.generate.pages import cli_commands
 from tests.harness.doc_examples import code_blocks
 

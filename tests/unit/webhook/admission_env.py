@@ -3,9 +3,10 @@ from __future__ import annotations
 from typing import Any
 
 from freehold.api.resource import ResourceType
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -23,7 +24,7 @@ class AdmissionEnv:
     def __init__(self) -> None:
         self.kube = MemoryKube()
         self.put_provider()
-        self.store = ClaimStore(self.kube)
+        self.store = ClaimStore(self.kube, resolve_holder)
         self.cache: dict[tuple[str, str, str], Object] = {}
         self.admission = AdmissionValidator(self.store, self._read_cached, allowed_hosts=[".snowflakecomputing.com"])
 

@@ -8,17 +8,18 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
-from freehold.catalog.resolve import live_getter
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.claims.model import CLAIM
 from freehold.claims.rules import GRACE_PERIOD
+from freehold.kube.client import live_getter
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.provider.config import CONFIRMED_UNTIL, PROVIDER_CONFIG
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome

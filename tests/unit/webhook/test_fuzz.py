@@ -14,8 +14,9 @@ import aiohttp
 import orjson
 import pytest
 
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
@@ -180,7 +181,10 @@ async def test_every_request_gets_review_or_bad_request(kube: MemoryKube, tmp_pa
     authority.issue("webhook", names=["127.0.0.1"]).write(tmp_path, "tls")
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
     server = AdmissionServer(
-        AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[".snowflakecomputing.com"]), strict=False
+        AdmissionValidator(
+            ClaimStore(kube, resolve_holder), live_getter(kube), allowed_hosts=[".snowflakecomputing.com"]
+        ),
+        strict=False,
     )
     statuses = set()
     async with (

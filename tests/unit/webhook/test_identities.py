@@ -6,10 +6,11 @@ from typing import Any
 
 import pytest
 
-from freehold.catalog.resolve import live_getter
+from freehold.api.annotations import TRANSFER_ANNOTATION
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import ClaimSpec
-from freehold.claims.rules import TRANSFER_ANNOTATION
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -45,7 +46,9 @@ class IdentityEnv:
         self.kube.put(PROVIDER_CONFIG.path, "default", "platform", spec=spec, status={"account": account})
         schema = ALL_KINDS["Schema"].resource.path
         self.kube.put(schema, "s", "platform", spec={"name": "S", "databaseName": "D"})
-        self.admission = AdmissionValidator(ClaimStore(self.kube), live_getter(self.kube), allowed_hosts=[])
+        self.admission = AdmissionValidator(
+            ClaimStore(self.kube, resolve_holder), live_getter(self.kube), allowed_hosts=[]
+        )
 
     async def apply(
         self, kind: Kind, namespace: str, *, old: dict[str, Any] | None = None, dry_run: bool = False, **spec: Any

@@ -7,10 +7,11 @@ from typing import Any
 
 import pytest
 
-from freehold.catalog.resolve import Unresolved, live_getter, resolve_account
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
 from freehold.claims.model import Account, Holder
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec
@@ -40,7 +41,7 @@ async def admit(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
 ) -> AdmissionResult:
     """Return the admission result for a PostgresDatabase. With `old`, the request is an update."""
-    admission = CustomKindValidator(ClaimStore(kube), OwnerDetail.FULL, ScriptPolicy(), frozenset())
+    admission = CustomKindValidator(ClaimStore(kube, resolve_holder), OwnerDetail.FULL, ScriptPolicy(), frozenset())
     requester = Holder(
         group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}"
     )

@@ -16,8 +16,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from yarl import URL
 
-from freehold.catalog.resolve import live_getter
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.telemetry.tls import CertificateError
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
@@ -61,7 +62,9 @@ def certificates(folder: Path) -> WebhookCertificate:
 @pytest.fixture
 def server() -> AdmissionServer:
     kube = MemoryKube()
-    return AdmissionServer(AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[]), strict=False)
+    return AdmissionServer(
+        AdmissionValidator(ClaimStore(kube, resolve_holder), live_getter(kube), allowed_hosts=[]), strict=False
+    )
 
 
 @pytest.fixture

@@ -16,14 +16,16 @@ from functools import partial
 
 from pydantic import ValidationError
 
+from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
 from freehold.catalog import registry
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
-from freehold.catalog.resolve import ResourceGetter, Unresolved, cross_schema_reference, format_validation_error
-from freehold.claims.declaration import CustomKind
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.resolve import Unresolved, cross_schema_reference
 from freehold.claims.model import Account, ClaimSpec, Holder
 from freehold.claims.store import ClaimStore
+from freehold.custom_kind import CustomKind
+from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
@@ -33,6 +35,7 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists, diff, hashes, validation
 from freehold.snowflake.planner.allowlists import AccessDenial
+from freehold.snowflake.planner.statements import check_create
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -186,7 +189,7 @@ class AdmissionValidator:
             if not validation.force_new_confirmed(change.annotations, spec_hash):
                 return denied(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(immutable_changes, spec_hash))
         # Deny values that cannot be written in SQL now, instead of reporting them in a condition later.
-        diff.check_create(kind, change.new, change.old)
+        check_create(kind, change.new, change.old)
         cached = await self._resolve_specs(change, self._cached_get)
         result = await self._authorize_and_claim(change, *cached)
         if result.outcome is not Outcome.ALLOWED:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from freehold.base.identity import Identity
+from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
-from freehold.claims.messages import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.claims.model import Holder, new_claim
 from freehold.claims.store import ClaimStore
 from freehold_webhook import messages

@@ -25,7 +25,8 @@ from freehold.admission.options import (
     with_option_groups,
 )
 from freehold.catalog import registry
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.probes import Endpoints, serve_health
@@ -123,7 +124,7 @@ async def serve(
         parents = ParentCache(kube, disabled)
         readiness = Readiness(kube, configuration_name)
         admission = AdmissionValidator(
-            ClaimStore(kube),
+            ClaimStore(kube, resolve_holder),
             parents.get,
             allowed_hosts=allowed_hosts,
             workload_identity_namespaces=workload_identity_namespaces,

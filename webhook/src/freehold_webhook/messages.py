@@ -1,7 +1,7 @@
 from __future__ import annotations
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.claims.model import Account, ClaimSpec, Holder
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 
 
 def format_not_checked(requester: Holder, reason: str) -> str:

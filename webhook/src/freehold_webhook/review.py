@@ -9,8 +9,8 @@ from typing import Annotated, Any, Literal
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, PlainValidator, ValidationError
 
+from freehold.api.model import format_validation_error
 from freehold.base.text import truncate_middle
-from freehold.catalog.resolve import format_validation_error
 from freehold.kube.objects import Object
 
 API_VERSION = "admission.k8s.io/v1"

@@ -12,12 +12,12 @@ from pydantic import ValidationError
 
 from freehold.admission import validate_postgres
 from freehold.admission.validate_postgres import PARENT_CHECKS, ParentCheck
-from freehold.api.model import Model
-from freehold.catalog.resolve import Provider, Unresolved, format_validation_error, resolve_account, resolve_provider
-from freehold.claims.declaration import CustomKind
-from freehold.claims.messages import OwnerDetail
+from freehold.api.model import Model, format_validation_error
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import Provider, Unresolved, resolve_account, resolve_provider
 from freehold.claims.model import Holder
 from freehold.claims.store import ClaimStore
+from freehold.custom_kind import CustomKind
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists

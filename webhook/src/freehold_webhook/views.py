@@ -4,7 +4,8 @@ from dataclasses import dataclass
 
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
-from freehold.catalog.resolve import Provider, Resolved, ResourceGetter, Unresolved, resolve
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve
+from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import NAMESPACES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec

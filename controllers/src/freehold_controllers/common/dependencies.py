@@ -8,11 +8,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
+from freehold.api.annotations import ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION
 from freehold.claims.model import CLAIM
-from freehold.claims.rules import TRANSFER_ANNOTATION
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
-from freehold.snowflake.provider.config import ABANDON_DEPENDENTS, CONFIRMED_UNTIL
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
 

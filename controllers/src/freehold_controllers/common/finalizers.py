@@ -4,15 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from freehold.api.annotations import FINALIZER
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
-
-FINALIZER = "freehold.dev/claim"
-"""Finalizer on Freehold's own resources."""
-
-IN_USE = "freehold.dev/in-use"
-"""Finalizer on Secrets and RoleBindings that Freehold depends on."""
 
 
 async def add(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:

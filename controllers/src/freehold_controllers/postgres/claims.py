@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from freehold.base.identity import Identity
-from freehold.claims import messages
+from freehold.catalog import conflicts
 from freehold.claims.acquire import Acquired, HolderUnknown, TransferPending, acquire
 from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
 from freehold.kube.objects import Key, Object
@@ -40,10 +40,10 @@ async def acquire_claim(
     deps.tracker.track(requester, outcome.claim.spec.holder.resource_key)
     if isinstance(outcome, TransferPending):
         raise ReconcileError(
-            "AwaitingHandOver", messages.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
+            "AwaitingHandOver", conflicts.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
         )
     format_message = (
-        messages.holder_unknown_message if isinstance(outcome, HolderUnknown) else messages.conflict_message
+        conflicts.holder_unknown_message if isinstance(outcome, HolderUnknown) else conflicts.conflict_message
     )
     raise ReconcileError(
         "ConflictDetected", format_message(outcome.claim, holder, deps.conflict_detail), retryable=True

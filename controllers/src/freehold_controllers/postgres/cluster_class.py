@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pydantic import ValidationError
 
-from freehold.catalog.resolve import format_validation_error
+from freehold.api.annotations import IN_USE
+from freehold.api.model import format_validation_error
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
@@ -41,10 +42,10 @@ class ClusterClassReconciler:
             return Forget()
         if not resource.deleting:
             # Add the finalizer before counting, so that clusters created later are protected too.
-            resource = await finalizers.add(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizers.IN_USE)
+            resource = await finalizers.add(deps.kube, CLUSTER_CLASSES, resource, deps.manager, IN_USE)
         users = sorted(f"{each.namespace}/{each.name}" for each in await list_class_clusters(deps.kube, resource.name))
         if resource.deleting and not users:
-            await finalizers.remove(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizers.IN_USE)
+            await finalizers.remove(deps.kube, CLUSTER_CLASSES, resource, deps.manager, IN_USE)
             return Result()
         status = PostgresStatusWriter(deps, CLUSTER_CLASSES, PostgresClusterClassStatus, resource)
         ready = _ready_condition(resource)

@@ -8,7 +8,7 @@ from datetime import datetime
 from random import Random
 from typing import Literal
 
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.events import EventRecorder

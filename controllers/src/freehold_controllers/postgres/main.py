@@ -11,7 +11,8 @@ import typer
 
 from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, with_option_groups
 from freehold.api.resource import Domain, ResourceType
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import is_established, serves_version
@@ -101,7 +102,7 @@ async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None
         deps = PostgresDependencies(
             kube=kube,
             manager=settings.name,
-            store=ClaimStore(kube),
+            store=ClaimStore(kube, resolve_holder),
             recorder=manager.recorder,
             tracker=tracker,
             watch_secret=secrets.track,

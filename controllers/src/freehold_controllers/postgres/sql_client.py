@@ -12,8 +12,8 @@ from typing import Any, Protocol
 import psycopg
 
 from freehold.base.sql import Sql
+from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.cnpg.connectivity import POSTGRES_PORT
-from freehold.postgres.cnpg.secrets import SUPERUSER
 from freehold.postgres.sql import sqlstates
 
 _CONNECT_TIMEOUT_SECONDS, _TCP_TIMEOUT_SECONDS = 5, 10

@@ -26,6 +26,7 @@ from datetime import timedelta
 from functools import partial
 from pathlib import Path
 
+from freehold.api.annotations import CONTROLLER_LABEL
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound, NotServed, Unavailable
 from freehold.kube.events import EventRecorder
@@ -33,7 +34,7 @@ from freehold.kube.informer import Reflector, hanging_watches_error
 from freehold.kube.lease import LeaseAnnotations
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Key, Object
 from freehold.kube.probes import serve_health
-from freehold.kube.sharding import CONTROLLER_LABEL, lease_holder
+from freehold.kube.sharding import lease_holder
 from freehold_controllers.runtime import watches
 from freehold_controllers.runtime.fair_queue import FairQueue, Priority
 from freehold_controllers.runtime.settings import ManagerSettings

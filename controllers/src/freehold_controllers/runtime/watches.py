@@ -9,13 +9,12 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.api.common import UNOBSERVED_GENERATION
+from freehold.api.annotations import RECONCILE_NOW
+from freehold.api.common import UNOBSERVED_GENERATION, SecretKeyReference
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
-from freehold.snowflake.model.secrets import SecretKeyReference
-from freehold.snowflake.planner.state import RECONCILE_NOW
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.fair_queue import Priority
 

@@ -26,14 +26,15 @@ from freehold.admission.options import (
     WorkloadIdentityNamespaces,
     with_option_groups,
 )
+from freehold.api.annotations import LOCK_LABEL as TURN
 from freehold.api.resource import Domain, ResourceType
 from freehold.catalog import registry
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
-from freehold.kube.lease_lock import LOCK_LABEL as TURN
 from freehold.kube.lease_lock import LeaseLock
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
 from freehold.kube.probes import Endpoints
@@ -245,7 +246,7 @@ async def serve(
             kube=kube,
             namespace=settings.namespace,
             manager=settings.name,
-            store=ClaimStore(kube),
+            store=ClaimStore(kube, resolve_holder),
             snowflake=snowflake,
             connector=Connector(configs, secrets, tracker, login_policy),
             secrets=secrets,

@@ -14,6 +14,7 @@ from typing import NoReturn
 
 from pydantic import ValidationError
 
+from freehold.api.annotations import SHARES_ANNOTATION
 from freehold.kube.lease import NEVER, Lease, LeaseObserver, monotonic
 from freehold.kube.objects import LEASES, Key, Object
 from freehold.snowflake.client.rate_limiter import DEFAULT_RATE_LIMITS, RateLimiter, RateLimits, strictest_limits
@@ -65,9 +66,6 @@ def _parse_rate_limit(config: Object) -> RateLimitSettings | None:
     except ValidationError:
         return None
 
-
-SHARES_ANNOTATION = "freehold.dev/budget-shares"
-"""Lease annotation with the holder's demand and share of each account's rate limit, as a JSON `DemandReport`."""
 
 _MIN_RENEWAL_INTERVAL_SECONDS = 0.2
 """Minimum time between two early Lease renewals."""

@@ -11,7 +11,7 @@ from typing import Annotated, Any, get_type_hints
 import typer
 
 from freehold.catalog import registry
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
 from freehold.telemetry import logs
 

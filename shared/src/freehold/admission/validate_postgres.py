@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Any
 
+from freehold.api.common import ResourceRef
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import consent, effective
@@ -13,7 +14,6 @@ from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec, referenced_cluster
 from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
-from freehold.snowflake.model.references import ResourceRef
 
 
 def _no_messages(*_: object) -> tuple[str, ...]:

@@ -91,3 +91,41 @@ class ReferenceWithKind(Reference):
 
     kind: str
     """Its kind."""
+
+
+@dataclass(frozen=True, slots=True)
+class ResourceRef:
+    """A reference to a resource that is needed to resolve a name.
+
+    Attributes:
+        field: Path of the referring spec field, for messages.
+        weak: Only the name is needed, regardless of the state of the referenced object.
+        same_schema: The referenced object must be in the same schema.
+    """
+
+    kind: str
+    namespace: str
+    name: str
+    field: str
+    weak: bool = False
+    same_schema: bool = False
+
+    @property
+    def display_name(self) -> str:
+        """Kind, namespace and name, formatted for messages."""
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    def __str__(self) -> str:
+        return f"{self.display_name} in spec.{self.field}"
+
+
+class SecretKeyReference(Model):
+    """Selects a key of a Secret in the resource's namespace."""
+
+    name: ObjectName
+    """Name of the Secret."""
+    key: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    """Key in its data."""
+
+    def __str__(self) -> str:
+        return f"Secret {self.name}, key {self.key}"

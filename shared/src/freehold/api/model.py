@@ -9,7 +9,7 @@ from functools import cache
 from itertools import pairwise
 from typing import Any, get_args
 
-from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler
+from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler, ValidationError
 from pydantic.alias_generators import to_camel
 from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import CoreSchema
@@ -64,3 +64,20 @@ def nested_model(annotation: Any) -> type[Model] | None:
     if isinstance(annotation, type) and issubclass(annotation, Model):
         return annotation
     return next((model for each in get_args(annotation) if (model := nested_model(each))), None)
+
+
+_MAX_LISTED_ERRORS = 5
+"""Validation errors listed in one message. The rest are only counted."""
+_MAX_FORMATTED_ERRORS = 1000
+"""Above this count, formatting the errors would take longer than a request may."""
+
+
+def format_validation_error(error: ValidationError) -> str:
+    """Format validation errors as one line."""
+    if error.error_count() > _MAX_FORMATTED_ERRORS:
+        return f"{error.error_count()} faults"
+    errors = error.errors(include_url=False, include_context=False, include_input=False)
+    messages = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in errors[:_MAX_LISTED_ERRORS]]
+    return "; ".join(
+        [*messages, f"and {len(errors) - len(messages)} more"] if len(errors) > len(messages) else messages
+    )

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from inspect import cleandoc
 from typing import Any
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.api.common import UNOBSERVED_GENERATION
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Resource, Rule
 from freehold.snowflake.kinds.registry import unsupported_reason
 from freehold.snowflake.model.property import Change, spec_fields
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 
 _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
 """JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""

@@ -14,8 +14,9 @@ from typing import TypeVar
 import yaml
 
 from freehold.api.resource import Domain, Resource, ResourceType
-from freehold.claims.declaration import CustomKind, DeclaredKind
+from freehold.catalog.registry import DeclaredKind
 from freehold.claims.model import CLAIM
+from freehold.custom_kind import CustomKind
 from freehold.snowflake.model.kind import Kind, parent_kinds
 
 K = TypeVar("K", str, tuple[str, str])

@@ -11,15 +11,20 @@ from difflib import get_close_matches
 from types import MappingProxyType
 
 from freehold.api.resource import Domain, Resource
-from freehold.claims.declaration import CustomKind, DeclaredKind
 from freehold.claims.model import CLAIM
+from freehold.custom_kind import CustomKind
 from freehold.postgres.api.cluster import CLUSTER
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 from freehold.postgres.api.database import DATABASE
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+
+DeclaredKind = Kind | CustomKind
+"""Any kind that users declare and a controller reconciles."""
+
 
 CUSTOM_KINDS: Mapping[str, CustomKind] = MappingProxyType(
     {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE)}

@@ -5,34 +5,34 @@ Only names are needed, so a parent must exist but does not have to be ready.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from typing import TypeVar
 
 from pydantic import ValidationError
 
-from freehold.api.model import Model
+from freehold.api.common import ResourceRef
+from freehold.api.model import Model, format_validation_error
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
-from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY, CustomKind
-from freehold.claims.model import Account
-from freehold.kube.client import KubeClient
-from freehold.kube.errors import ApiError, NotFound
+from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
+from freehold.claims.model import Account, Claim
+from freehold.claims.rules import transfer_target
+from freehold.claims.store import HolderState
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
+from freehold.kube.client import ResourceGetter
+from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import ResourceRef, find_references
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 
 T = TypeVar("T")
-
-ResourceGetter = Callable[[ResourceType, str, str], Awaitable[Object | None]]
-"""Reads a resource by type, namespace and name. Returns None if it does not exist and raises `ApiError` on failure."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,18 +110,6 @@ class _ResolveError(Exception):
         self.problem = problem
 
 
-def live_getter(kube: KubeClient) -> ResourceGetter:
-    """Return a getter that reads directly from the API server."""
-
-    async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
-        try:
-            return await kube.get(path, name, namespace)
-        except NotFound:
-            return None
-
-    return get
-
-
 async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Resolved | Unresolved:
     """Resolve the ProviderConfig of a resource and the names that it manages.
 
@@ -169,6 +157,22 @@ async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGet
         return await _get_provider(namespace, spec, get)
     except _ResolveError as error:
         return Unresolved(error.ref, error.problem)
+
+
+async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
+    """Read the holder of a claim, of any kind. This is the `HolderResolver` of every `ClaimStore`."""
+    holder = claim.spec.holder
+    kind = DECLARED_KINDS.get(holder.kind)
+    if kind is None or kind.resource.path.group != holder.group:
+        return HolderState()
+    try:
+        resource = await get(kind.resource.path, holder.namespace, holder.name)
+    except ApiError:
+        return HolderState()
+    if resource is None:
+        return HolderState(exists=False)
+    resolves = await resolves_to(resource, claim.spec.identity.identity, get)
+    return HolderState(exists=True, resolves=resolves, transfer_target=transfer_target(holder, resource.annotations))
 
 
 async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
@@ -268,20 +272,3 @@ def _parse_spec(ref: ResourceRef, parse: Callable[[], T]) -> T:
         raise _ResolveError(
             ref, f"has a spec that this release can't read: {format_validation_error(error)}"
         ) from error
-
-
-_MAX_LISTED_ERRORS = 5
-"""Validation errors listed in one message. The rest are only counted."""
-_MAX_FORMATTED_ERRORS = 1000
-"""Above this count, formatting the errors would take longer than a request may."""
-
-
-def format_validation_error(error: ValidationError) -> str:
-    """Format validation errors as one line."""
-    if error.error_count() > _MAX_FORMATTED_ERRORS:
-        return f"{error.error_count()} faults"
-    errors = error.errors(include_url=False, include_context=False, include_input=False)
-    messages = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in errors[:_MAX_LISTED_ERRORS]]
-    return "; ".join(
-        [*messages, f"and {len(errors) - len(messages)} more"] if len(errors) > len(messages) else messages
-    )

@@ -11,49 +11,15 @@ from contextlib import suppress
 from dataclasses import dataclass
 from enum import Enum
 
-from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import resolves_to
-from freehold.claims.model import Claim, ClaimSpec, Holder
-from freehold.claims.rules import Liveness, is_collectable, liveness, take_over, transfer_target
+from freehold.claims.model import Claim, ClaimSpec
+from freehold.claims.rules import Liveness, is_collectable, liveness, take_over
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict, Forbidden, NotFound
-from freehold.snowflake.kinds.registry import KINDS
-
-
-@dataclass(frozen=True, slots=True)
-class HolderState:
-    """Observed state of a claim's holder.
-
-    Attributes:
-        exists: Whether a resource of that name exists, with any UID. None if unknown.
-        resolves: Whether the resource still resolves to the claim's identity. None if unknown.
-        transfer_target: Resource that the holder transfers the claim to, if any.
-    """
-
-    exists: bool | None = None
-    resolves: bool | None = None
-    transfer_target: Holder | None = None
-
-
-async def observe_holder(store: ClaimStore, claim: Claim) -> HolderState:
-    """Read the holder of a claim. Anything that cannot be read is reported as unknown."""
-    holder = claim.spec.holder
-    holder_kind = KINDS.get(holder.kind) or CUSTOM_KINDS.get(holder.kind)
-    if holder_kind is None or holder_kind.resource.path.group != holder.group:
-        return HolderState()
-    try:
-        resource = await store.get(holder_kind.resource.path, holder.namespace, holder.name)
-    except ApiError:
-        return HolderState()
-    if resource is None:
-        return HolderState(exists=False)
-    resolves = await resolves_to(resource, claim.spec.identity.identity, store.get)
-    return HolderState(exists=True, resolves=resolves, transfer_target=transfer_target(holder, resource.annotations))
 
 
 async def check_liveness(store: ClaimStore, claim: Claim) -> Liveness:
     """Return the liveness of a claim, based on live reads of its holder and the holder's references."""
-    holder = await observe_holder(store, claim)
+    holder = await store.observe_holder(claim)
     return liveness(claim, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
 
 
@@ -238,7 +204,7 @@ async def _acquire_existing(
 ) -> Acquired | TransferPending | ClaimConflict | HolderUnknown | None:
     """Decide on an existing claim by its holder's liveness. Return None if it was deleted to be recreated."""
     requester = requested.spec.holder
-    holder = await observe_holder(store, existing)
+    holder = await store.observe_holder(existing)
     if existing.spec.holder.is_same(requester):
         if holder.exists and holder.resolves and not differs_in_spelling(existing.spec, requested.spec):
             return Acquired(existing, AcquireMode.KEPT)

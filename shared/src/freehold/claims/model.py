@@ -15,14 +15,6 @@ from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, R
 from freehold.base.identity import Identity, digest
 from freehold.kube.objects import Key, Object
 
-HOLDER_LABEL = "freehold.dev/holder"
-"""Claim label with the hash of the holder's group, kind, namespace and name."""
-
-OWNER_ANNOTATION = "freehold.dev/owner"
-"""Claim annotation with the holder's namespace/name, because a printer column cannot join two fields. Like the label,
-it is derived on every write and never read back.
-"""
-
 
 class Account(Model):
     """The account that an object lives in."""

@@ -8,13 +8,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import Enum
 
+from freehold.api.annotations import TRANSFER_ANNOTATION
 from freehold.base.identity import Binding, Identity
 from freehold.claims.model import Claim, ClaimSpec, Holder
 
 GRACE_PERIOD = timedelta(seconds=90)
 """Time for which a claim is live without its holder. It exceeds the API server's request timeout of 60 seconds."""
-TRANSFER_ANNOTATION = "freehold.dev/hand-over-to"
-"""Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind."""
 _NAMESPACED_NAME = re.compile(r"([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)")
 
 

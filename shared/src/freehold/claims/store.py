@@ -5,22 +5,51 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncGenerator, Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import datetime
+from typing import Protocol
 
-from freehold.catalog.resolve import ResourceGetter, live_getter
-from freehold.claims.model import CLAIM, HOLDER_LABEL, OWNER_ANNOTATION, Claim, ClaimSpec, Holder
-from freehold.kube.client import KubeClient
+from freehold.api.annotations import HOLDER_LABEL, OWNER_ANNOTATION
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
+from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 
 _READ_BATCH_SIZE = 16
 
 
+@dataclass(frozen=True, slots=True)
+class HolderState:
+    """Observed state of a claim's holder.
+
+    Attributes:
+        exists: Whether a resource of that name exists, with any UID. None if unknown.
+        resolves: Whether the resource still resolves to the claim's identity. None if unknown.
+        transfer_target: Resource that the holder transfers the claim to, if any.
+    """
+
+    exists: bool | None = None
+    resolves: bool | None = None
+    transfer_target: Holder | None = None
+
+
+class HolderResolver(Protocol):
+    """Knowledge of the kinds that can hold claims, which this package does not have."""
+
+    async def __call__(self, claim: Claim, get: ResourceGetter) -> HolderState:
+        """Read the holder of a claim. Anything that cannot be read is reported as unknown."""
+
+
 class ClaimStore:
     """Access to the Claims of one cluster. All methods raise `ApiError` if a request fails."""
 
     def __init__(
-        self, kube: KubeClient, *, get: ResourceGetter | None = None, now: Callable[[], datetime] | None = None
+        self,
+        kube: KubeClient,
+        resolver: HolderResolver,
+        *,
+        get: ResourceGetter | None = None,
+        now: Callable[[], datetime] | None = None,
     ) -> None:
         """Create a store.
 
@@ -29,8 +58,13 @@ class ClaimStore:
             now: Returns the API server's time. Defaults to the client's `server_time`.
         """
         self._kube = kube
+        self._resolver = resolver
         self.get: ResourceGetter = get or live_getter(kube)
         self.now = now or (lambda: kube.server_time)
+
+    async def observe_holder(self, claim: Claim) -> HolderState:
+        """Return the state of a claim's holder. A failed read yields an unknown state instead of an error."""
+        return await self._resolver(claim, self.get)
 
     async def read(self, name: str) -> Claim | None:
         """Return the claim with the given identity hash, or None."""

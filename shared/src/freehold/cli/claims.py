@@ -12,6 +12,7 @@ from typing import Annotated
 import typer
 
 from freehold.base.identity import HASH_LENGTH
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.claims.rules import GRACE_PERIOD, Liveness
@@ -86,7 +87,7 @@ def list_(
         )
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
-        store = ClaimStore(kube, get=ListCache(kube).get)
+        store = ClaimStore(kube, resolve_holder, get=ListCache(kube).get)
         claims = await search_claims(store, matches)
         if liveness:
             entries = [each for each in await with_liveness(store, claims) if each.liveness in liveness]
@@ -135,7 +136,7 @@ def explain(
         raise console.fail("name a KIND and a [NAMESPACE/]NAME, or a file of manifests with --filename", EXIT_USAGE)
 
     async def fetch(kube: KubeClient) -> list[Explanation]:
-        store = ClaimStore(kube)
+        store = ClaimStore(kube, resolve_holder)
         return [await explain_resource(store, each) for each in requests]
 
     explanations = run_in_cluster(fetch, context)
@@ -169,7 +170,7 @@ def release(
 
     async def delete_claim(kube: KubeClient) -> None:
         # The delete is conditional on the version we read, so a claim that was taken over or updated survives.
-        await ClaimStore(kube).delete(entry.claim)
+        await ClaimStore(kube, resolve_holder).delete(entry.claim)
 
     try:
         run_in_cluster(delete_claim, context, reraise=Conflict)
@@ -194,7 +195,7 @@ def _load_entry(query: str | ObjectQuery, context: str | None) -> ClaimEntry:
     """Find the one matching claim and check its liveness with live reads."""
 
     async def fetch(kube: KubeClient) -> ClaimEntry:
-        store = ClaimStore(kube)
+        store = ClaimStore(kube, resolve_holder)
         claim = await _find_one_claim(store, query)
         return ClaimEntry(claim, await check_liveness(store, claim))
 

@@ -10,10 +10,10 @@ from pydantic import ValidationError
 
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
+from freehold.catalog import conflicts
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Resolved, Unresolved, resolve
-from freehold.claims import messages
 from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, TransferPending, acquire
-from freehold.claims.messages import OwnerDetail
 from freehold.claims.model import Claim, Holder, new_claim
 from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
 from freehold.claims.store import ClaimStore
@@ -23,6 +23,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists, diff, hashes, validation
 from freehold.snowflake.planner.allowlists import AccessRequest
+from freehold.snowflake.planner.statements import check_create
 
 
 class CheckResult(StrEnum):
@@ -119,7 +120,7 @@ async def _run_checks(
         errors = (*_immutable_field_errors(request, spec, stored), *faulty)
         if not faulty:
             # As in admission, build the CREATE statement to detect names that cannot be written in SQL.
-            diff.check_create(kind, spec)
+            check_create(kind, spec)
     except (InvalidName, ValidationError) as error:
         for reason in error_messages(error):
             yield AdmissionFinding(CheckResult.REFUSED, reason)
@@ -243,7 +244,7 @@ def _format_conflict(held_claim: Claim, requester: Holder, now: datetime) -> str
         else ""
     )
     # A user who can read claims can see their holders anyway.
-    return messages.conflict_message(held_claim, requester, OwnerDetail.FULL) + grace_hint
+    return conflicts.conflict_message(held_claim, requester, OwnerDetail.FULL) + grace_hint
 
 
 def _format_identity_change(held_claim: Claim, identities: tuple[Identity, ...]) -> str:

@@ -14,17 +14,13 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
+from freehold.api.annotations import LOCK_DATA_ANNOTATION, LOCK_LABEL
 from freehold.base.backoff import jittered
 from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks
 from freehold.base.text import micro_time
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict, NotFound
 from freehold.kube.objects import LEASES, Object
-
-LOCK_LABEL = "freehold.dev/turn"
-"""Label of all lock Leases."""
-LOCK_DATA_ANNOTATION = "freehold.dev/note"
-"""Lease annotation that stores the value left for the next holder."""
 
 UNUSED_LEASE_TTL = timedelta(days=1)
 """Time after which an unused Lease is deleted."""

@@ -16,22 +16,11 @@ from itertools import product
 
 from pydantic import BaseModel
 
+from freehold.api.annotations import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL
 from freehold.kube.objects import Object
 
 SHARD_COUNT = 64
 """Shards per controller, and therefore the maximum number of replicas that get work."""
-
-CONTROLLER_LABEL = "freehold.dev/controller"
-"""Label on the assignment Lease and the replica Leases with the controller name, such as `freehold-schema`."""
-
-ASSIGNMENT_ANNOTATION = "freehold.dev/assignment"
-"""Annotation on the assignment Lease that contains `ShardAssignment.annotation_value`."""
-
-ASSIGNMENT_UID_ANNOTATION = "freehold.dev/follows"
-"""Annotation on a replica's Lease with the UID of the only assignment it may be using. Empty if there is none."""
-
-DRAINING_ANNOTATION = "freehold.dev/leaving"
-"""Annotation on a replica's Lease. It is `true` once the replica accepts no more shards."""
 
 SHARED_HOLDER = "members"
 """Holder of the assignment Lease while the replicas renew it jointly."""

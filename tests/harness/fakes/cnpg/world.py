@@ -13,7 +13,8 @@ from random import Random
 from typing import Any
 
 from freehold.api.resource import ResourceType
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
 from freehold.kube.events import EventRecorder
@@ -84,7 +85,7 @@ class PostgresWorld:
         self.services = services = PostgresDependencies(
             kube=self.api,
             manager="freehold-postgres",
-            store=ClaimStore(self.api),
+            store=ClaimStore(self.api, resolve_holder),
             recorder=_EventLog(self.events),
             tracker=self._dependencies,
             watch_secret=self._watch_secret,

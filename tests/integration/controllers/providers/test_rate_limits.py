@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from freehold.api.annotations import SHARES_ANNOTATION
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import is_replica_lease
 from freehold.kube.transport import build_url
 from freehold.snowflake.client.rate_shares import FULL_SHARE, DemandReport
-from freehold_controllers.snowflake.rate_limits import SHARES_ANNOTATION
 from freehold_devstack.base.processes import wait_until
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.tenants.seed import OUTAGE_ACCOUNT, PASSWORD

@@ -9,12 +9,13 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import BACKUPS, SCHEDULED_BACKUPS, ChildOwner
 from freehold.postgres.api.cluster import RoleOwner
 from freehold.postgres.api.common import CLUSTERS, DATABASES, MAX_NAME_LENGTH, ClusterNames, DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
-from freehold.postgres.cnpg import desired, operations, roles
+from freehold.postgres.cnpg import desired, roles
 from freehold.postgres.cnpg.diff import build_merge_patch
 from tests.harness.postgres_specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STORE, effective
 from tests.integration.postgres.clusters.tenant import ClusterTenant, condition
@@ -46,7 +47,7 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     store = {**STORE, "endpointURL": "https://s3.example", "wal": {"compression": "gzip"}, "retentionPolicy": "7d"}
     backup = {**FULL_CNPG["backup"], "barmanObjectStore": store}
     tenant.apply_class(FULL_CLASS, **{**FULL_CNPG, "connectionPooler": {}, "backup": backup})
-    requests = {operations.RESTART_ANNOTATION: "1", operations.BACKUP_ANNOTATION: "1"}
+    requests = {RESTART_ANNOTATION: "1", BACKUP_ANNOTATION: "1"}
     declare = partial(tenant.apply_cluster, "orders", annotations=requests, **{**FULL, "hibernated": False})
     declare()
     for type_, reason in (

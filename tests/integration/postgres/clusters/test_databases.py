@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from freehold.api.annotations import RETAINED_FROM_ANNOTATION
 from freehold.kube.objects import NAMESPACES, SECRETS
 from freehold.postgres.api.common import DATABASES, DatabaseNames
-from freehold.postgres.cnpg.ownership import RETAINED_FROM_ANNOTATION
 from tests.integration.postgres.clusters.tenant import ClusterTenant
 
 

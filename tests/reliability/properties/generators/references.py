@@ -8,12 +8,13 @@ from collections.abc import Callable, Generator
 from functools import cache
 from typing import TypeVar
 
+from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.model import Model
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import ResourceRef, find_references, resolve_reference, with_resolved_names
-from freehold.snowflake.model.secrets import SecretKeyReference, build_secret_input
+from freehold.snowflake.model.references import find_references, resolve_reference, with_resolved_names
+from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from tests.reliability.properties.generators.specs import PLACEHOLDER_PREFIX, SpecDraft, SpecGenerator
 

@@ -12,7 +12,8 @@ from freehold.api.common import Reference
 from freehold.api.model import Model
 from freehold.api.resource import FREEHOLD_GROUP, SNOWFLAKE_GROUP, VERSION, Domain, Resource, ResourceType
 from freehold.catalog.rbac import render_permissions
-from freehold.claims.declaration import CustomKind, DeclaredKind
+from freehold.catalog.registry import DeclaredKind
+from freehold.custom_kind import CustomKind
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.model.fields import ref
 from freehold.snowflake.model.kind import Kind

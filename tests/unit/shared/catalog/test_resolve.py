@@ -7,9 +7,11 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
+from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity, Name
-from freehold.catalog.resolve import Resolved, Unresolved, format_validation_error, live_getter, resolve, resolves_to
+from freehold.catalog.resolve import Resolved, Unresolved, resolve, resolves_to
+from freehold.kube.client import live_getter
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec

@@ -8,7 +8,9 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import HOLDER_LABEL, OWNER_ANNOTATION, TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import (
     Acquired,
     AcquireMode,
@@ -20,17 +22,8 @@ from freehold.claims.acquire import (
     check_liveness,
     garbage_collect,
 )
-from freehold.claims.model import (
-    CLAIM,
-    HOLDER_LABEL,
-    OWNER_ANNOTATION,
-    Claim,
-    CreateAttempt,
-    Holder,
-    OwnershipProof,
-    new_claim,
-)
-from freehold.claims.rules import GRACE_PERIOD, TRANSFER_ANNOTATION, Liveness, transfer_claim
+from freehold.claims.model import CLAIM, Claim, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.claims.rules import GRACE_PERIOD, Liveness, transfer_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, NotFound, Unavailable
 from freehold.kube.objects import Object
@@ -93,7 +86,7 @@ async def record_ownership(store: ClaimStore, identity: Identity = IDENTITY) -> 
 
 
 async def test_first_requester_acquires_claim_and_second_gets_conflict(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     first = await acquire(store, requested_claim("a"))
     second = await acquire(store, requested_claim("b"))
     assert isinstance(first, Acquired)
@@ -103,14 +96,14 @@ async def test_first_requester_acquires_claim_and_second_gets_conflict(kube: Mem
 
 
 async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     assert [claim.name for claim in await store.list_by_holder(holder("a"))] == [IDENTITY.hash]
     assert await store.list_by_holder(holder("b")) == ()
 
 
 async def test_claim_with_label_of_another_holder_is_not_listed_for_it(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     stored = await kube.get(CLAIM.path, IDENTITY.hash)
     metadata = {**stored.metadata, "labels": {HOLDER_LABEL: holder("b").label}}
@@ -119,7 +112,7 @@ async def test_claim_with_label_of_another_holder_is_not_listed_for_it(kube: Mem
 
 
 async def test_live_claim_conflicts_after_grace_period_without_writes(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     apply(kube, "a")
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
@@ -129,7 +122,7 @@ async def test_live_claim_conflicts_after_grace_period_without_writes(kube: Memo
 
 
 async def test_claim_of_holder_that_was_never_created_is_taken_after_grace_period(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
     kube.advance(PAST_GRACE)
@@ -141,7 +134,7 @@ async def test_claim_of_holder_that_was_never_created_is_taken_after_grace_perio
 
 
 async def test_takeover_starts_new_grace_period(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
     await acquire(store, requested_claim("b"))
@@ -149,7 +142,7 @@ async def test_takeover_starts_new_grace_period(kube: MemoryKube) -> None:
 
 
 async def test_holder_with_changed_identity_frees_claim_without_proof(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     apply(kube, "a", "RENAMED")
     kube.advance(PAST_GRACE)
@@ -157,7 +150,7 @@ async def test_holder_with_changed_identity_frees_claim_without_proof(kube: Memo
 
 
 async def test_observe_only_holder_frees_claim_without_proof(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     apply(kube, "a", managementPolicies={"observeOnly": True})
     kube.advance(PAST_GRACE)
@@ -165,7 +158,7 @@ async def test_observe_only_holder_frees_claim_without_proof(kube: MemoryKube) -
 
 
 async def test_claim_with_proof_stays_live_after_holder_changes_identity(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     await record_ownership(store)
     apply(kube, "a", "RENAMED")
@@ -174,7 +167,7 @@ async def test_claim_with_proof_stays_live_after_holder_changes_identity(kube: M
 
 
 async def test_reapplied_holder_keeps_proof_of_ownership(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     proof = await record_ownership(store)
     kube.advance(PAST_GRACE)
@@ -185,7 +178,7 @@ async def test_reapplied_holder_keeps_proof_of_ownership(kube: MemoryKube) -> No
 
 async def test_reapplied_holder_gets_new_grace_period(kube: MemoryKube) -> None:
     """Otherwise, another resource could take the claim while the holder's request is in flight."""
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
     await acquire(store, requested_claim("a"))
@@ -193,7 +186,7 @@ async def test_reapplied_holder_gets_new_grace_period(kube: MemoryKube) -> None:
 
 
 async def test_new_holder_starts_without_proof_of_ownership(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     await record_ownership(store)
     kube.advance(PAST_GRACE)
@@ -217,7 +210,7 @@ def _two_constraints() -> list[Identity]:
 @pytest.mark.parametrize("requester", ["a", "b"])
 async def test_claim_is_recreated_for_identity_with_different_spelling(kube: MemoryKube, requester: str) -> None:
     primary, unique = _two_constraints()
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a", primary))
     kube.advance(PAST_GRACE)
     outcome = await acquire(store, requested_claim(requester, unique))
@@ -229,7 +222,7 @@ async def test_claim_is_recreated_for_identity_with_different_spelling(kube: Mem
 
 async def test_claim_keeps_its_spelling_if_delete_is_forbidden(kube: MemoryKube) -> None:
     primary, unique = _two_constraints()
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a", primary))
     kube.advance(PAST_GRACE)
 
@@ -254,7 +247,7 @@ async def test_holder_keeps_proof_when_spelling_changes(kube: MemoryKube) -> Non
         )
         for object_type in ("TABLE", "VIEW")
     )
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a", table))
     proof = await record_ownership(store, table)
     outcome = await acquire(store, requested_claim("a", view))
@@ -263,7 +256,7 @@ async def test_holder_keeps_proof_when_spelling_changes(kube: MemoryKube) -> Non
 
 
 async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     apply(kube, "a")
     kube.writes.clear()
@@ -277,7 +270,7 @@ async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> No
     "error", [Unavailable(0, "", "no answer"), Forbidden(403, "Forbidden", "no right to read databases")]
 )
 async def test_claim_is_not_taken_while_holder_cannot_be_read(kube: MemoryKube, error: Exception) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
 
@@ -292,7 +285,7 @@ async def test_claim_is_not_taken_while_holder_cannot_be_read(kube: MemoryKube, 
 
 
 async def test_claim_is_not_taken_while_holders_account_is_unknown(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     apply(kube, "a")
     kube.remove(PROVIDER_CONFIG.path, "default", "a")
@@ -301,7 +294,7 @@ async def test_claim_is_not_taken_while_holders_account_is_unknown(kube: MemoryK
 
 
 async def test_loser_of_race_for_free_claim_gets_conflict(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
 
@@ -320,7 +313,7 @@ async def test_loser_of_race_for_free_claim_gets_conflict(kube: MemoryKube) -> N
 
 
 async def test_claim_deleted_during_read_is_created_again(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
 
     def delete_concurrently(verb: str, plural: str, name: str) -> None:
@@ -335,7 +328,7 @@ async def test_claim_deleted_during_read_is_created_again(kube: MemoryKube) -> N
 
 
 async def test_repeated_write_conflicts_leave_result_undecided(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
 
@@ -349,7 +342,7 @@ async def test_repeated_write_conflicts_leave_result_undecided(kube: MemoryKube)
 
 @pytest.mark.parametrize("wait", [timedelta(), PAST_GRACE])
 async def test_dry_run_gives_same_result_without_writes(kube: MemoryKube, wait: timedelta) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     assert isinstance(await acquire(store, requested_claim("a"), dry_run=True), Acquired)
     assert kube.writes == []
     await acquire(store, requested_claim("a"))
@@ -363,7 +356,7 @@ async def test_dry_run_gives_same_result_without_writes(kube: MemoryKube, wait: 
 @pytest.mark.parametrize("wait", [timedelta(), PAST_GRACE])
 @pytest.mark.parametrize("dry_run", [False, True])
 async def test_transfer_target_waits_for_holder_deletion(kube: MemoryKube, wait: timedelta, *, dry_run: bool) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     offer_transfer(kube, "b/analytics")
     kube.advance(wait)
@@ -376,14 +369,14 @@ async def test_transfer_target_waits_for_holder_deletion(kube: MemoryKube, wait:
 
 @pytest.mark.parametrize("to", ["b", "b/other", "c/analytics", "b/analytics/", "*/*", "a/analytics"])
 async def test_only_named_transfer_target_is_accepted(kube: MemoryKube, to: str) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     offer_transfer(kube, to)
     assert isinstance(await acquire(store, requested_claim("b")), ClaimConflict)
 
 
 async def test_transfer_target_must_have_holders_kind(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     offer_transfer(kube, "b/analytics")
     imposter = holder("b").model_copy(update={"kind": "Schema"})
@@ -391,7 +384,7 @@ async def test_transfer_target_must_have_holders_kind(kube: MemoryKube) -> None:
 
 
 async def test_transferred_claim_belongs_to_target_with_proof(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     proof = await record_ownership(store)
     apply(kube, "b")
@@ -407,7 +400,7 @@ async def test_transferred_claim_belongs_to_target_with_proof(kube: MemoryKube) 
 
 
 async def test_owner_annotation_always_matches_holder(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
 
     def owner_annotation() -> str:
         return str(kube.objects["claims", "", IDENTITY.hash]["metadata"]["annotations"][OWNER_ANNOTATION])
@@ -421,7 +414,7 @@ async def test_owner_annotation_always_matches_holder(kube: MemoryKube) -> None:
 
 async def test_claim_is_not_taken_from_holder_of_other_api_group(kube: MemoryKube) -> None:
     """The other group may have a kind with the same name as one of ours."""
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     foreign_holder = holder("a").model_copy(update={"group": "postgres.freehold.dev"})
     await acquire(store, new_claim(IDENTITY, "ACME.PROD", foreign_holder))
     kube.advance(PAST_GRACE)
@@ -429,7 +422,7 @@ async def test_claim_is_not_taken_from_holder_of_other_api_group(kube: MemoryKub
 
 
 async def test_free_claim_is_garbage_collected(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     assert not await garbage_collect(store, IDENTITY.hash)
     kube.advance(PAST_GRACE)
@@ -439,7 +432,7 @@ async def test_free_claim_is_garbage_collected(kube: MemoryKube) -> None:
 
 
 async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     apply(kube, "a")
     kube.advance(PAST_GRACE)
@@ -459,7 +452,7 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
 
 
 async def test_claim_taken_during_garbage_collection_is_kept(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     kube.advance(PAST_GRACE)
 
@@ -473,7 +466,7 @@ async def test_claim_taken_during_garbage_collection_is_kept(kube: MemoryKube) -
 
 
 async def test_acquire_all_allows_pending_transfer(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("a"))
     offer_transfer(kube, "b/analytics")
     outcomes = await acquire_all(store, [requested_claim("b"), requested_claim("b", OTHER)])
@@ -486,7 +479,7 @@ async def test_acquire_all_allows_pending_transfer(kube: MemoryKube) -> None:
     "failure", [asyncio.CancelledError(), Unavailable(0, "", "no answer"), Forbidden(403, "Forbidden", "no right")]
 )
 async def test_acquire_all_rolls_back_on_failure(kube: MemoryKube, failure: BaseException) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     first, second = sorted([IDENTITY, OTHER])
 
     def fail(verb: str, _plural: str, name: str) -> None:
@@ -522,7 +515,7 @@ async def test_acquire_all_rolls_back_on_timeout_within_time_limit(
     monkeypatch.setattr("freehold.claims.acquire.ROLLBACK_TIMEOUT_SECONDS", 0.05)
     kube = HangingKube()
     kube.deletes = deletes
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     first, second = sorted([IDENTITY, OTHER])
     async with asyncio.timeout(10):
         with pytest.raises(TimeoutError):
@@ -533,7 +526,7 @@ async def test_acquire_all_rolls_back_on_timeout_within_time_limit(
 
 
 async def test_claim_left_by_failed_rollback_is_free_after_grace_period(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     first, second = sorted([IDENTITY, OTHER])
 
     def fail(verb: str, _plural: str, name: str) -> None:
@@ -556,7 +549,7 @@ async def test_claim_left_by_failed_rollback_is_free_after_grace_period(kube: Me
 
 
 async def test_acquire_all_dry_run_gives_result_without_writes(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     claims = [requested_claim("b"), requested_claim("b", OTHER)]
     assert isinstance(await acquire_all(store, claims, dry_run=True), tuple)
     await acquire(store, requested_claim("a"))
@@ -580,13 +573,13 @@ class PairedReadsKube(MemoryKube):
 async def test_acquire_all_reads_claims_concurrently() -> None:
     claims = [requested_claim("a"), requested_claim("a", OTHER)]
     async with asyncio.timeout(10):
-        acquired = await acquire_all(ClaimStore(PairedReadsKube()), claims)
+        acquired = await acquire_all(ClaimStore(PairedReadsKube(), resolve_holder), claims)
     assert isinstance(acquired, tuple)
     assert len(acquired) == len(claims)
 
 
 async def test_acquire_all_acquires_all_or_nothing(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     taken, free = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, requested_claim("a", taken))
     assert isinstance(
@@ -597,7 +590,7 @@ async def test_acquire_all_acquires_all_or_nothing(kube: MemoryKube) -> None:
 
 
 async def test_acquire_all_takes_nothing_from_deleted_holder_on_conflict(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     await acquire(store, requested_claim("gone"))
     proof = await record_ownership(store)
     kube.advance(GRACE_PERIOD)
@@ -612,7 +605,7 @@ async def test_acquire_all_takes_nothing_from_deleted_holder_on_conflict(kube: M
 
 
 async def test_rollback_keeps_previously_held_claims(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     taken, own = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, requested_claim("a", taken))
     await acquire(store, requested_claim("b", own))
@@ -621,7 +614,7 @@ async def test_rollback_keeps_previously_held_claims(kube: MemoryKube) -> None:
 
 
 async def test_claim_delete_has_resource_version_precondition(kube: MemoryKube) -> None:
-    store = ClaimStore(kube)
+    store = ClaimStore(kube, resolve_holder)
     outcome = await acquire(store, requested_claim("a"))
     assert isinstance(outcome, Acquired)
     await record_ownership(store)

@@ -6,21 +6,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from freehold.api.annotations import OWNER_ANNOTATION, TRANSFER_ANNOTATION
 from freehold.base.identity import HASH_LENGTH, Identity, Name
-from freehold.claims.model import (
-    CLAIM,
-    OWNER_ANNOTATION,
-    Claim,
-    ClaimSpec,
-    CreateAttempt,
-    Holder,
-    Intent,
-    OwnershipProof,
-    new_claim,
-)
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof, new_claim
 from freehold.claims.rules import (
     GRACE_PERIOD,
-    TRANSFER_ANNOTATION,
     Liveness,
     is_collectable,
     liveness,

@@ -11,6 +11,7 @@ import orjson
 from typer.testing import CliRunner, Result
 
 from freehold.base.identity import Identity
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import acquire
 from freehold.claims.model import CLAIM, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
@@ -43,7 +44,7 @@ class CliCluster:
         """Create a claim held by the given resource."""
         group = KINDS["Database"].resource.path.group
         holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1")
-        asyncio.run(acquire(ClaimStore(self.kube), new_claim(identity, account, holder)))
+        asyncio.run(acquire(ClaimStore(self.kube, resolve_holder), new_claim(identity, account, holder)))
 
     def add_database(self, namespace: str, name: str, database: str, **spec: Any) -> None:
         """Create a Database resource."""
@@ -57,7 +58,7 @@ class CliCluster:
         """Add proof of ownership to a claim."""
 
         async def write() -> None:
-            store = ClaimStore(self.kube)
+            store = ClaimStore(self.kube, resolve_holder)
             claim = await store.read(identity.hash)
             assert claim is not None
             evidence = OwnershipProof(how="created", created_on=store.now(), role="R", time=store.now())

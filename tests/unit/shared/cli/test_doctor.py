@@ -7,10 +7,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from cryptography.x509 import load_pem_x509_certificates as parsed
 
+from freehold.api.annotations import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL
 from freehold.cli.doctor import admission, sharding
 from freehold.cli.doctor.findings import FindingStatus
 from freehold.kube.objects import Object
-from freehold.kube.sharding import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL, SHARD_COUNT, ShardAssignment, ShardOwner
+from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, ShardOwner
 from freehold_devstack.pki import LocalCA
 
 NOW = datetime.now(UTC)

@@ -11,11 +11,12 @@ from typing import Any
 import pytest
 import yaml
 
+from freehold.api.annotations import TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
-from freehold.catalog.resolve import live_getter
-from freehold.claims.rules import TRANSFER_ANNOTATION
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
 from freehold.cli.explanation import AdmissionFinding, CheckResult, ExplainRequest, explain_resource
+from freehold.kube.client import live_getter
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -141,7 +142,9 @@ def test_immutable_field_change_is_refused_without_force_new(claimed: CliCluster
 
 async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
     kind = replace(KINDS["Database"], faults=lambda _spec: ("spec.x: no schedule",))
-    result = await explain_resource(ClaimStore(claimed.kube), ExplainRequest(kind, "b", "mine", {"name": "NEW"}))
+    result = await explain_resource(
+        ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine", {"name": "NEW"})
+    )
     assert result.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
 
 
@@ -183,7 +186,9 @@ def test_explain_agrees_with_admission(
     group = KINDS[kind].resource.path.group
     resource = Object({"kind": kind, "metadata": {"name": "mine", "namespace": "b"}, "spec": spec})
     request = AdmissionRequest("1", "CREATE", group, kind, "b", "", "jane", dry_run=True, object=resource, old=None)
-    admission = AdmissionValidator(ClaimStore(claimed.kube), live_getter(claimed.kube), allowed_hosts=[])
+    admission = AdmissionValidator(
+        ClaimStore(claimed.kube, resolve_holder), live_getter(claimed.kube), allowed_hosts=[]
+    )
     assert asyncio.run(admission.review(request)).outcome is outcome
     (explained,) = claimed.json("claims", "explain", manifest(tmp_path, kind, **spec))
     assert explained["accepted"] is (outcome is Outcome.ALLOWED)

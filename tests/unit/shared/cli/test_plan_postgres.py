@@ -14,10 +14,11 @@ import yaml
 
 from freehold.base.identity import Identity, Name
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import account_from_object, live_getter, resolve_account
+from freehold.catalog.resolve import account_from_object, resolve_account, resolve_holder
 from freehold.claims.acquire import acquire
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS, ChildOwner
 from freehold.postgres.api.common import POSTGRES_GROUP
@@ -158,7 +159,7 @@ def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_
         holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="first", uid="1")
         key = Object({"kind": DATABASE.name, "metadata": {"namespace": "a", "name": "first"}}).key
         for identity in DATABASE.claims(spec, key, account.key):  # type: ignore[union-attr]
-            await acquire(ClaimStore(cluster.kube), new_claim(identity, account.name, holder))  # type: ignore[union-attr]
+            await acquire(ClaimStore(cluster.kube, resolve_holder), new_claim(identity, account.name, holder))  # type: ignore[union-attr]
 
     asyncio.run(claim())
     ((entry,), code) = plan(cluster, tmp_path, databases("app"))
@@ -198,7 +199,7 @@ def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: 
     store(cluster, class_(), postgres(), databases("app", "old"))
     account = account_from_object(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))
     holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="app", uid="1")
-    claims, now = ClaimStore(cluster.kube), cluster.kube.server_time
+    claims, now = ClaimStore(cluster.kube, resolve_holder), cluster.kube.server_time
     identity = Identity(account.key, DATABASE_CLASS, Name(("old",)))
     claim = asyncio.run(claims.create(new_claim(identity, account.name, holder)))
     evidence = OwnershipProof(how="adopted", created_on=now, role="freehold-postgres", time=now)

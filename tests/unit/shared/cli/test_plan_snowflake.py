@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import OwnershipProof
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan import session
@@ -65,7 +66,7 @@ def record_ownership(cluster: CliCluster, identity: Identity, created_on: Any, r
     cluster.add_claim(identity, "a", resource, kind=kind)
 
     async def write() -> None:
-        store = ClaimStore(cluster.kube)
+        store = ClaimStore(cluster.kube, resolve_holder)
         claim = await store.read(identity.hash)
         assert claim is not None
         evidence = OwnershipProof(how="created", created_on=created_on, role="R", time=created_on)

@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import LOCK_DATA_ANNOTATION
 from freehold.kube.client import KubeClient
-from freehold.kube.lease_lock import LOCK_DATA_ANNOTATION, UNUSED_LEASE_TTL, LeaseLock
+from freehold.kube.lease_lock import UNUSED_LEASE_TTL, LeaseLock
 from freehold.kube.objects import Object
 from tests.harness.fakes.scripted_api import Store, client_for, until
 

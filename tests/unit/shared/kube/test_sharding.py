@@ -4,16 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.api.annotations import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL
 from freehold.base import context
 from freehold.kube.objects import Object
-from freehold.kube.sharding import (
-    ASSIGNMENT_ANNOTATION,
-    CONTROLLER_LABEL,
-    SHARD_COUNT,
-    ShardAssignment,
-    ShardOwner,
-    desired_shards,
-)
+from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, ShardOwner, desired_shards
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_devstack.snowflake.engine.journal import JournalEntry
 from tests.harness.shard_ownership import violations

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import account_from_object
 from freehold.claims.model import Holder
@@ -12,7 +13,6 @@ from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECR
 from freehold.postgres.api import cluster
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.cnpg import ownership
-from freehold.snowflake.planner.state import is_abandoned
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
@@ -82,7 +82,7 @@ async def _uses_cluster(resource: Object, ctx: ClusterReconcileContext) -> bool:
     """
     if resource.namespace == ctx.resource.namespace:
         return True
-    if finalizers.FINALIZER not in resource.finalizers:
+    if FINALIZER not in resource.finalizers:
         return False
     held_claims = await ctx.deps.store.list_by_holder(Holder.of(DATABASES, resource))
     return any(each.spec.identity.account.name == account_from_object(ctx.resource).name for each in held_claims)

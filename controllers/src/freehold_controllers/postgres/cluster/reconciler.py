@@ -12,9 +12,10 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
-from freehold.catalog.resolve import format_validation_error
-from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY
+from freehold.api.annotations import FINALIZER
+from freehold.api.model import format_validation_error
 from freehold.claims.model import Holder
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api import cluster, effective
@@ -73,7 +74,7 @@ class ClusterReconciler:
         return Result(interval=health.requeue_after + timedelta(seconds=1) if health and health.requeue_after else None)
 
     async def _finalize(self, ctx: ClusterReconcileContext) -> ReconcileOutcome:
-        if finalizers.FINALIZER not in ctx.resource.finalizers:
+        if FINALIZER not in ctx.resource.finalizers:
             return Result()
         try:
             if await delete.finalize_cluster(ctx, self._provisioner):

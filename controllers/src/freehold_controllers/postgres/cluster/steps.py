@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
+from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.kube.errors import AlreadyExists, NotServed
 from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, Object
@@ -179,9 +180,9 @@ REQUESTS_DONE = "RequestsDone"
 """Condition."""
 
 _OPERATION_EVENTS = {
-    operations.RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG restarts the servers, one by one"),
-    operations.SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG makes {} the primary"),
-    operations.BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG takes a backup"),
+    RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG restarts the servers, one by one"),
+    SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG makes {} the primary"),
+    BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG takes a backup"),
 }
 """Event reason and message for each annotation."""
 
@@ -210,9 +211,9 @@ async def handle_operations(ctx: ClusterReconcileContext) -> None:
 
 
 async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str | None) -> None:
-    if value is not None and name == operations.SWITCHOVER_ANNOTATION:
+    if value is not None and name == SWITCHOVER_ANNOTATION:
         await _start_switchover(ctx, value)
-    elif value is not None and name == operations.BACKUP_ANNOTATION:
+    elif value is not None and name == BACKUP_ANNOTATION:
         await _start_backup(ctx, value)
     ctx.live = await ctx.children.patch(
         CNPG_CLUSTERS, require_owned_cluster(ctx), operations.mark_handled(name, value, require_owned_cluster(ctx))
@@ -238,13 +239,11 @@ async def _start_backup(ctx: ClusterReconcileContext, value: str) -> None:
     if not desired:
         raise ReconcileError(
             "BackupImpossible",
-            f"annotation {operations.BACKUP_ANNOTATION}: backups aren't set up: set spec.backup.enabled",
+            f"annotation {BACKUP_ANNOTATION}: backups aren't set up: set spec.backup.enabled",
         )
     # A failed Backup is never retried, so wait until it can succeed.
     if ctx.spec.hibernated or not ctx.status.conditions[OBJECT_STORE_READY].is_true:
-        message = (
-            f"annotation {operations.BACKUP_ANNOTATION}: it waits until the cluster is awake and has its object storage"
-        )
+        message = f"annotation {BACKUP_ANNOTATION}: it waits until the cluster is awake and has its object storage"
         raise ReconcileError("BackupPending", message, waiting=True)
     for each in desired:
         with suppress(AlreadyExists):

@@ -2,10 +2,9 @@ from __future__ import annotations
 
 from freehold.kube.objects import SECRETS
 from freehold.postgres.api.cluster import ClusterResources
-from freehold.postgres.api.common import KeySelector
+from freehold.postgres.api.common import SUPERUSER, KeySelector
 from freehold.postgres.cnpg import secrets
 from freehold.postgres.cnpg.diff import METADATA, Struct
-from freehold.postgres.cnpg.secrets import SUPERUSER
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext

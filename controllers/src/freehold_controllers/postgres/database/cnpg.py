@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from freehold.api.annotations import OWNER_UID_LABEL
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner, controller_of
@@ -147,9 +148,7 @@ class CnpgDatabases:
         for each in self.live.values():
             controller, template = controller_of(each) or {}, each.spec.get("template", database.DEFAULT_TEMPLATE)
             requester_uid = (
-                controller["uid"]
-                if controller.get("kind") == DATABASES.kind
-                else each.labels.get(ownership.OWNER_UID_LABEL)
+                controller["uid"] if controller.get("kind") == DATABASES.kind else each.labels.get(OWNER_UID_LABEL)
             )
             if requester_uid and template != database.DEFAULT_TEMPLATE:
                 yield TemplateCopy(each, requester_uid, each.spec["name"], template)

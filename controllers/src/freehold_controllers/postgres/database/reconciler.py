@@ -15,14 +15,14 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
-from freehold.catalog.resolve import format_validation_error
+from freehold.api.annotations import FINALIZER, is_abandoned
+from freehold.api.model import format_validation_error
 from freehold.claims import rules
 from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
 from freehold.postgres.api.cluster import PostgresClusterSpec, namespace_denial
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.api.database import DATABASE, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
-from freehold.snowflake.planner.state import is_abandoned
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
@@ -63,9 +63,7 @@ async def reconcile_databases(
     cluster = ClusterContext(deps, children, key, cluster_obj)
     await cluster.load()
     objs.sort(key=lambda each: (each.created, each.uid))
-    resources = [
-        DatabaseResource(cluster, each) for each in objs if not each.deleting or finalizers.FINALIZER in each.finalizers
-    ]
+    resources = [DatabaseResource(cluster, each) for each in objs if not each.deleting or FINALIZER in each.finalizers]
     failed: dict[DatabaseResource, ApiError] = {}
     for resource in resources:
         with _isolate_errors(resource, failed):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from freehold.api.annotations import ROTATE_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.api.common import KeySelector, LocalReference, RoleType
@@ -80,7 +81,7 @@ async def _use_external_secret(database: DatabaseContext, role_type: RoleType, r
 
 async def _ensure_generated_secret(database: DatabaseContext, role_type: RoleType, role: str) -> Object:
     names, owner = database.names, database.owner
-    rotation_token = database.parent.resource.annotations.get(secrets.ROTATE_ANNOTATION)
+    rotation_token = database.parent.resource.annotations.get(ROTATE_ANNOTATION)
     password = secrets.generate_password(database.cluster.deps.random)
     desired = secrets.build_role_secret(names, role_type, role, password, owner, rotation_token=rotation_token)
     live = await _ensure_child(database, SECRETS, desired, secrets.ROLE_SECRET_FIELDS)

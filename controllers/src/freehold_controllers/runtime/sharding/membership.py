@@ -24,23 +24,21 @@ from dataclasses import replace
 from datetime import timedelta
 from uuid import uuid4
 
+from freehold.api.annotations import (
+    ASSIGNMENT_ANNOTATION,
+    ASSIGNMENT_UID_ANNOTATION,
+    CONTROLLER_LABEL,
+    DRAINING_ANNOTATION,
+)
+from freehold.api.annotations import LOCK_LABEL as TURN
 from freehold.base import context
 from freehold.base.backoff import jittered
 from freehold.kube import lease, sharding
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Conflict
 from freehold.kube.lease import NEVER, STALE_WRITE_ERRORS, Lease, LeaseAnnotations, monotonic
-from freehold.kube.lease_lock import LOCK_LABEL as TURN
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import (
-    ASSIGNMENT_ANNOTATION,
-    ASSIGNMENT_UID_ANNOTATION,
-    CONTROLLER_LABEL,
-    DRAINING_ANNOTATION,
-    SHARED_HOLDER,
-    ShardAssignment,
-    lease_holder,
-)
+from freehold.kube.sharding import SHARED_HOLDER, ShardAssignment, lease_holder
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.sharding.partitions import NotActive, OwnedShards
 from freehold_controllers.runtime.sharding.peers import (

@@ -11,18 +11,13 @@ import math
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from freehold.api.annotations import ASSIGNMENT_UID_ANNOTATION, DRAINING_ANNOTATION, WATCH_NAMESPACES_ANNOTATION
 from freehold.base.identity import digest
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.lease import NEVER, LeaseObserver, lease_duration_seconds
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import (
-    ASSIGNMENT_UID_ANNOTATION,
-    DRAINING_ANNOTATION,
-    SHARED_HOLDER,
-    is_replica_lease,
-    lease_holder,
-)
+from freehold.kube.sharding import SHARED_HOLDER, is_replica_lease, lease_holder
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,9 +129,6 @@ def replica_lease_name(controller: str, replica: str) -> str:
 def _assignment_uid(lease: Object) -> str:
     return lease.annotations.get(ASSIGNMENT_UID_ANNOTATION, "")
 
-
-WATCH_NAMESPACES_ANNOTATION = "freehold.dev/watch-namespaces"
-"""Lease annotation with the comma-separated namespaces that the holder reconciles. Empty means all."""
 
 _log = logging.getLogger(__name__)
 

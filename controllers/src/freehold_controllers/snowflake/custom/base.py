@@ -10,18 +10,17 @@ from typing import TypeVar
 
 from pydantic import ValidationError
 
+from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.common import Status
-from freehold.api.model import Model
+from freehold.api.model import Model, format_validation_error
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.identity import Identity
-from freehold.catalog.resolve import format_validation_error
-from freehold.claims.declaration import CustomKind
 from freehold.claims.model import Holder
+from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import has_condition
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import CircuitOpen, ConfigurationError, SnowflakeError
-from freehold.snowflake.planner.state import is_abandoned
 from freehold_controllers.common import finalizers, status
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import DRIFT_DETECTED, READY, SYNCED, ConditionUpdate
@@ -187,7 +186,7 @@ class CustomReconciler(ABC):
         try:
             if not resource.deleting:
                 return await self.reconcile(ctx)
-            if finalizers.FINALIZER in resource.finalizers:
+            if FINALIZER in resource.finalizers:
                 await self.finalize(ctx)
             return Result()
         except ReconcileError as failure:

@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from freehold.api.reasons import Reason
-from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.kinds.custom import field_export

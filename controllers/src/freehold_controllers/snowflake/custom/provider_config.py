@@ -16,6 +16,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
+from freehold.api import annotations as api_annotations
 from freehold.api.reasons import RETRYABLE, Reason
 from freehold.api.resource import ResourceType
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
@@ -121,7 +122,7 @@ class CredentialProtector:
         except Forbidden as error:
             raise ProtectionError(
                 f"protectSecrets is off, so Freehold may not release Secret {secret_name}, which it held before: remove the "
-                f"Secret's finalizer {finalizers.IN_USE} by hand"
+                f"Secret's finalizer {api_annotations.IN_USE} by hand"
             ) from error
         await self._release_role_binding(config.namespace)
         return await self._record_protected_secret(config, None)
@@ -146,9 +147,9 @@ class CredentialProtector:
             return
         try:
             binding = await self._kube.get(ROLE_BINDINGS, SECRETS_ROLE_BINDING, namespace)
-            if binding.deleting and finalizers.IN_USE not in binding.finalizers:
+            if binding.deleting and api_annotations.IN_USE not in binding.finalizers:
                 raise ProtectionError(f"RoleBinding {SECRETS_ROLE_BINDING} is being deleted")
-            await finalizers.add(self._kube, ROLE_BINDINGS, binding, self._manager, finalizers.IN_USE)
+            await finalizers.add(self._kube, ROLE_BINDINGS, binding, self._manager, api_annotations.IN_USE)
         except NotFound as error:
             raise ProtectionError(f"there is no RoleBinding {SECRETS_ROLE_BINDING}") from error
         except Forbidden as error:
@@ -157,10 +158,10 @@ class CredentialProtector:
             ) from error
 
     async def _protect_secret(self, secret: CachedSecret, partial: Object) -> CachedSecret:
-        if partial.deleting and finalizers.IN_USE not in partial.finalizers:
+        if partial.deleting and api_annotations.IN_USE not in partial.finalizers:
             raise ProtectionError(f"Secret {partial.name} is being deleted")
         try:
-            patched = await finalizers.add(self._kube, SECRETS, partial, self._manager, finalizers.IN_USE)
+            patched = await finalizers.add(self._kube, SECRETS, partial, self._manager, api_annotations.IN_USE)
         except Forbidden as error:
             raise ProtectionError(f"Freehold may not change Secret {partial.name}: {error.message}") from error
         # The patch changed only the resourceVersion, so the data is still current.
@@ -173,7 +174,7 @@ class CredentialProtector:
             except Forbidden as error:
                 raise ProtectionError(
                     f"Freehold may not release Secret {name}: bind ClusterRole {SECRETS_ROLE_BINDING} again by a RoleBinding "
-                    f"{SECRETS_ROLE_BINDING}, or remove the Secret's finalizer {finalizers.IN_USE} by hand"
+                    f"{SECRETS_ROLE_BINDING}, or remove the Secret's finalizer {api_annotations.IN_USE} by hand"
                 ) from error
         return await self._record_protected_secret(config, None)
 
@@ -187,7 +188,7 @@ class CredentialProtector:
     async def _remove_finalizer(self, path: ResourceType, name: str, namespace: str) -> None:
         try:
             obj = await self._kube.get(path, name, namespace)
-            await finalizers.remove(self._kube, path, obj, self._manager, finalizers.IN_USE)
+            await finalizers.remove(self._kube, path, obj, self._manager, api_annotations.IN_USE)
         except NotFound:
             return
 

@@ -11,13 +11,13 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Literal
 
+from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
 from freehold.snowflake.client.settings import ConnectionSettings, SessionContext
 from freehold.snowflake.kinds.custom.sql_statement import (
-    OUTCOME_ANNOTATION,
     SQL_STATEMENT,
     Expectation,
     ObserveResult,
@@ -30,8 +30,7 @@ from freehold.snowflake.kinds.custom.sql_statement import (
 )
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.allowlists import AccessRequest
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
-from freehold.snowflake.provider.config import ABANDON_DEPENDENTS, PROVIDER_CONFIG
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptStatement

@@ -6,14 +6,10 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Literal
 
+from freehold.api.annotations import OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec, ScriptProgress
-from freehold.snowflake.kinds.custom.sql_statement import (
-    OUTCOME_ANNOTATION,
-    SQLStatementSpec,
-    execute_changed_message,
-    execute_hash,
-)
+from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_changed_message, execute_hash
 from freehold.snowflake.sql import script
 
 ScriptPurpose = Literal["execute", "update", "revert"]

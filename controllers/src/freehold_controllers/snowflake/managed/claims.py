@@ -9,9 +9,10 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding, Identity
-from freehold.claims import messages
+from freehold.catalog import conflicts
 from freehold.claims.acquire import (
     Acquired,
     ClaimConflict,
@@ -28,7 +29,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.snowflake.managed import status
 from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
 
@@ -211,10 +211,10 @@ def _blocked_by_holder(
     claim = failure.claim
     deps.tracker.track(managed.key, claim.spec.holder.resource_key)
     if isinstance(failure, TransferPending):
-        message = messages.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
+        message = conflicts.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
         return Blocked(Reason.AWAITING_HAND_OVER, message)
     format_message = (
-        messages.holder_unknown_message if isinstance(failure, HolderUnknown) else messages.conflict_message
+        conflicts.holder_unknown_message if isinstance(failure, HolderUnknown) else conflicts.conflict_message
     )
     message = format_message(claim, managed.holder, deps.conflict_detail)
     # During the grace period the claim is valid even without its holder. No event marks the end, so retry.

@@ -13,8 +13,8 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
+from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
-from freehold.catalog.resolve import format_validation_error
 from freehold.claims.model import Account
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object

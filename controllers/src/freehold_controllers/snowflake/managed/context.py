@@ -9,17 +9,18 @@ from typing import Any, Literal, Self
 
 from pydantic import ValidationError
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION, RECONCILE_NOW, is_abandoned, is_force_destroy
 from freehold.api.common import ProviderReference
+from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
 from freehold.base.locks import LocalLocks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
-from freehold.catalog.resolve import ResourceGetter, format_validation_error, live_getter
-from freehold.claims.messages import OwnerDetail
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.claims.model import Holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.events import EventRecorder
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
@@ -28,9 +29,7 @@ from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
-from freehold.snowflake.planner import state, validation
-from freehold.snowflake.planner.state import RECONCILE_NOW
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
+from freehold.snowflake.planner import validation
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common.claim_index import ClaimIndex
@@ -67,7 +66,7 @@ class ManagedResource:
         if resource.deleting:
             # An invalid spec must not block deletion. Parse only the fields needed for it, or none if abandoned.
             known = {field.alias or name for name, field in kind.ending.model_fields.items()}
-            used = () if state.is_abandoned(resource.annotations) else known & manifest.keys()
+            used = () if is_abandoned(resource.annotations) else known & manifest.keys()
             model, manifest = kind.ending, {key: manifest[key] for key in used}
         try:
             spec = model.model_validate(manifest)
@@ -109,11 +108,11 @@ class ManagedResource:
 
     @property
     def abandoned(self) -> bool:
-        return state.is_abandoned(self.object.annotations)
+        return is_abandoned(self.object.annotations)
 
     @property
     def force_destroy(self) -> bool:
-        return state.is_force_destroy(self.object.annotations)
+        return is_force_destroy(self.object.annotations)
 
     @property
     def force_new(self) -> str | None:

@@ -19,8 +19,9 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import check_parents, missing_show_privilege
-from freehold.snowflake.planner import diff, hashes
+from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import NameTaken, ObservedState, has_pending_create
+from freehold.snowflake.planner.statements import build_create, build_create_grant
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
@@ -50,7 +51,7 @@ async def create(
     """
     previous_attempt = handle.spec.mark
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
-    statement = diff.build_create(client.kind, client.target, spec)
+    statement = build_create(client.kind, client.target, spec)
     if handle.spec.evidence is None:
         raise_if_blocked(await check_parents(client, spec))
         raise_if_blocked(await missing_show_privilege(client))
@@ -134,7 +135,7 @@ def _permission_hint(client: ExternalClient, error: SnowflakeError) -> str:
         return ""
     if role := client.kind.created_by:
         return f"Only {role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
-    return f"Run {diff.build_create_grant(client.kind, client.target, client.role)}."
+    return f"Run {build_create_grant(client.kind, client.target, client.role)}."
 
 
 async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import resolves_to
@@ -50,7 +51,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
         ReconcileError: An object cannot be dropped yet.
     """
     # Without the finalizer, either cleanup has finished or no statement was ever sent.
-    if finalizers.FINALIZER not in managed.object.finalizers:
+    if FINALIZER not in managed.object.finalizers:
         if not deps.read_only:
             await _release_unused_claims(deps, managed)
         return

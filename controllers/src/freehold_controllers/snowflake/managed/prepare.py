@@ -6,32 +6,24 @@ from dataclasses import replace
 
 from pydantic import ValidationError
 
-from freehold.api.common import Condition
+from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
-from freehold.catalog.resolve import (
-    Provider,
-    Resolved,
-    ResourceGetter,
-    Unresolved,
-    cross_schema_reference,
-    resolve,
-    resolve_provider,
-)
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, cross_schema_reference, resolve, resolve_provider
+from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import (
-    ResourceRef,
     find_references,
     find_secret_references,
     with_resolved_names,
     with_secret_values,
 )
-from freehold.snowflake.model.secrets import SecretInput, SecretKeyReference, build_secret_input
+from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists
 from freehold.snowflake.planner.state import format_names

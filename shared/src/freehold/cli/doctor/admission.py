@@ -10,9 +10,9 @@ from cryptography import x509
 from cryptography.exceptions import InvalidSignature
 
 from freehold.api.resource import ResourceType
-from freehold.catalog.resolve import live_getter
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import REAPPLY_REMEDY, WEBHOOK, Installation
+from freehold.kube.client import live_getter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS
 from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS as CONFIGURATIONS

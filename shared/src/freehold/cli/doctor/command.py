@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from rich.table import Table
 from rich.text import Text
 
-from freehold.catalog.resolve import format_validation_error
+from freehold.api.model import format_validation_error
 from freehold.cli import console
 from freehold.cli.cluster import ContextOption, run_in_cluster
 from freehold.cli.doctor import admission, resources, sharding

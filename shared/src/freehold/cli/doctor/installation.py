@@ -12,15 +12,14 @@ from importlib.metadata import version
 from itertools import product
 from typing import Any
 
+from freehold.api.annotations import EMULATOR_LABEL
 from freehold.api.resource import Domain, ResourceType
 from freehold.catalog import rbac
-from freehold.catalog.registry import DECLARED_KINDS
-from freehold.catalog.resolve import live_getter
-from freehold.claims.declaration import DeclaredKind
+from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
 from freehold.claims.model import CLAIM
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
 from freehold.kube import probes
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.conditions import is_established, serves_version
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -28,8 +27,6 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 DEPLOYMENTS = ResourceType("apps", "v1", "deployments", "Deployment")
 
 WEBHOOK = "webhook"
-EMULATOR_LABEL = "freehold.dev/emulator"
-"""Label on the objects of the chart's Snowflake emulator."""
 VERSION_LABEL = "app.kubernetes.io/version"
 REAPPLY_REMEDY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
 

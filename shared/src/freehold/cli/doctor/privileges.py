@@ -3,11 +3,13 @@ from __future__ import annotations
 import os
 from collections.abc import Collection, Iterator, Mapping
 
-from freehold.catalog.resolve import Provider, live_getter
+from freehold.api.annotations import EMULATOR_LABEL
+from freehold.catalog.resolve import Provider
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
-from freehold.cli.doctor.installation import EMULATOR_LABEL, Installation
+from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
+from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES, SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError

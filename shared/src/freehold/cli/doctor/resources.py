@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from freehold.api.resource import Domain, ResourceType
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
 from freehold.cli.claim_search import search_claims, with_liveness
@@ -61,7 +62,7 @@ async def check_resources(installation: Installation) -> Findings:
 
 async def check_claims(installation: Installation) -> Findings:
     """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome."""
-    store = ClaimStore(installation.kube, get=ListCache(installation.kube).get)
+    store = ClaimStore(installation.kube, resolve_holder, get=ListCache(installation.kube).get)
     entries = await with_liveness(
         store, await search_claims(store, lambda spec: installation.watches_namespace(spec.holder.namespace))
     )

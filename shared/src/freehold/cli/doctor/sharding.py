@@ -9,10 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 
+from freehold.api.annotations import CONTROLLER_LABEL
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
 from freehold.cli.doctor.installation import Installation
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import CONTROLLER_LABEL, SHARD_COUNT, ShardAssignment, is_replica_lease, lease_holder
+from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, is_replica_lease, lease_holder
 
 _MAX_SKEW_SECONDS = 30
 """Snowflake rejects a key pair token that arrives more than 60 seconds after its issue time."""

@@ -13,6 +13,7 @@ from pydantic import ValidationError
 from typer.core import TyperCommand
 
 from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
+from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.catalog.registry import CUSTOM_KINDS
@@ -33,7 +34,7 @@ from freehold.kube.client import KubeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import ResourceRef, find_references, with_resolved_names
+from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.simulate import plan_create

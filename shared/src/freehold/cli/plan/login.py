@@ -6,13 +6,14 @@ import base64
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from freehold.catalog.resolve import Provider, ResourceGetter
+from freehold.api.common import SecretKeyReference
+from freehold.catalog.resolve import Provider
+from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
-from freehold.snowflake.model.secrets import SecretKeyReference
 from freehold.snowflake.provider.authentication import Credentials, secret_name
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy

@@ -16,18 +16,18 @@ from freehold.admission.validate_postgres import PARENT_CHECKS
 from freehold.api.model import Model
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
+from freehold.catalog import conflicts
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import Unresolved, live_getter, resolve_account
-from freehold.claims import messages
+from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
 from freehold.claims.acquire import Acquired, ClaimConflict, acquire
-from freehold.claims.declaration import CustomKind
-from freehold.claims.messages import OwnerDetail
 from freehold.claims.model import OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import error_messages, manifest_namespace
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import apply_manifest, overlay_manifests, resource_holder
-from freehold.kube.client import KubeClient
+from freehold.custom_kind import CustomKind
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import parameters
@@ -83,7 +83,7 @@ class _PostgresPlanner:
 
     def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
-        self._store = ClaimStore(kube)
+        self._store = ClaimStore(kube, resolve_holder)
         self._live = live_getter(kube)
         self._get = overlay_manifests(self._live, resources)
         self._stored = stored
@@ -163,7 +163,7 @@ class _PostgresPlanner:
         for identity in kind.claims(spec, resource.key, account.key):
             outcome = await acquire(self._store, new_claim(identity, account.name, requester), dry_run=True)
             if isinstance(outcome, ClaimConflict):
-                raise _PlanDenied(messages.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
+                raise _PlanDenied(conflicts.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
             evidence.append(outcome.claim.spec.evidence if isinstance(outcome, Acquired) else None)
         return evidence[0] if evidence else None
 

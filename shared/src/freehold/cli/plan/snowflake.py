@@ -13,11 +13,12 @@ from dataclasses import dataclass, field, replace
 from graphlib import CycleError, TopologicalSorter
 from typing import Any
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.registry import DECLARED_KINDS
-from freehold.catalog.resolve import Provider, Resolved, ResourceGetter, Unresolved, live_getter, resolve
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_holder
 from freehold.claims.acquire import TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, new_claim
 from freehold.claims.rules import find_stale_claims
@@ -28,7 +29,7 @@ from freehold.cli.manifests import manifest_namespace
 from freehold.cli.plan import prospect
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.output import PlanAction, PlanEntry
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
@@ -51,7 +52,6 @@ from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import decide_deletion, diff, hashes, state
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.state import ReconcileInput
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 
@@ -180,7 +180,7 @@ class SnowflakePlanner:
             spec = kind.spec.model_validate(resource.spec)
             resolved = await self._resolve(kind, resource.namespace, spec)
             login = await self.logins.resolve(resolved.provider, spec.use_role)
-            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            held = await explanation.list_held_claims(ClaimStore(self.kube, resolve_holder), resource_holder(resource))
             return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
         except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
             return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
@@ -236,7 +236,7 @@ class SnowflakePlanner:
         try:
             identities = (
                 await expand_identities(
-                    identities, spec, resource_holder(resource), ClaimStore(self.kube), observer_for
+                    identities, spec, resource_holder(resource), ClaimStore(self.kube, resolve_holder), observer_for
                 )
             ).identities
         except SnowflakeError as error:
@@ -265,12 +265,12 @@ class SnowflakePlanner:
                 with_spec_changes(reconcile_input, tracked, hashes.field_hashes(kind, spec)),
                 login,
                 parent_planned=any(self._contained_in(each)(identity) for each in self.identities),
-                force=state.is_force_destroy(resource.annotations),
+                force=is_force_destroy(resource.annotations),
             )
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
         if not spec.management_policies.observe_only:
-            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            held = await explanation.list_held_claims(ClaimStore(self.kube, resolve_holder), resource_holder(resource))
             stale = find_stale_claims(held, identities).bound
             async for entry in self._plan_removals(resource, spec, resolved, login, stale):
                 yield entry
@@ -279,7 +279,7 @@ class SnowflakePlanner:
         self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, login: PlanLogin, claims: Iterable[Claim]
     ) -> AsyncIterator[PlanEntry]:
         """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""
-        kind, force = resolved.kind, state.is_force_destroy(resource.annotations)
+        kind, force = resolved.kind, is_force_destroy(resource.annotations)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
         detail_queries = frozenset(kind.details if kind.spared else ())
         for claim in claims:
@@ -311,7 +311,9 @@ class SnowflakePlanner:
             kind, resource.namespace, resource.name, resource.spec, resource.annotations
         )
         stored = await live_getter(self.kube)(kind.resource.path, resource.namespace, resource.name)
-        findings = (await explain_with_stored(ClaimStore(self.kube, get=self.get), request, stored)).findings
+        findings = (
+            await explain_with_stored(ClaimStore(self.kube, resolve_holder, get=self.get), request, stored)
+        ).findings
         notes += [each.why for each in findings if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN)]
         if denials := [each.why for each in findings if each.verdict is CheckResult.REFUSED]:
             raise ResourceDenied("; ".join(denials))
@@ -370,7 +372,7 @@ class SnowflakePlanner:
         """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
         account = resolved.provider.account
         requested = new_claim(identity, account.name if account else "", resource_holder(resource))
-        outcome = await acquire(ClaimStore(self.kube, get=self.get), requested, dry_run=True)
+        outcome = await acquire(ClaimStore(self.kube, resolve_holder, get=self.get), requested, dry_run=True)
         if isinstance(outcome, TransferPending):
             # A transfer keeps the previous holder's proof of ownership.
             return outcome.claim.spec.model_copy(update={"holder": requested.spec.holder})

@@ -8,10 +8,11 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from freehold.api.common import ObjectName
+from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule
 from freehold.base.identity import Identity, Name
-from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY, CustomKind
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
 from freehold.kube.objects import Key
 from freehold.postgres.api import recovery, validation
 from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS
@@ -33,7 +34,6 @@ from freehold.postgres.api.common import (
 from freehold.postgres.api.database import Extension, RoleName
 from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget
 from freehold.postgres.api.settings import SETTINGS_RULES, ClusterSettings
-from freehold.snowflake.model.fields import immutable, unsupported
 
 
 class PoolerStatus(AtomicStatus):

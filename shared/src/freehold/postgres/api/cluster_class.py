@@ -7,10 +7,11 @@ from typing import Annotated, Literal
 from pydantic import Field, StringConstraints
 
 from freehold.api.common import ObjectName
+from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, only_when
 from freehold.base.quantity import Quantity
-from freehold.claims.declaration import CustomKind
+from freehold.custom_kind import CustomKind
 from freehold.postgres.api import validation
 from freehold.postgres.api.children import CNPG_GROUP
 from freehold.postgres.api.common import (
@@ -25,7 +26,6 @@ from freehold.postgres.api.common import (
     Text,
 )
 from freehold.postgres.api.settings import Affinity, ClusterSettings, TopologySpread, Version, settings_model_config
-from freehold.snowflake.model.fields import immutable, unsupported
 
 
 class VolumeSnapshotConfig(Model):

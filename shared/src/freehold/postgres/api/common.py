@@ -260,3 +260,6 @@ class DatabaseNames:
     def config_map(self) -> str:
         """Name of the ConfigMap that applications read, in the PostgresDatabase's namespace."""
         return f"{self.resource}-{self.database}-config"
+
+
+SUPERUSER = "postgres"

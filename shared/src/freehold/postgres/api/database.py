@@ -8,12 +8,13 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field, StringConstraints
 
-from freehold.api.common import Reference
+from freehold.api.common import Reference, ResourceRef
+from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule, with_cel_rules
 from freehold.base.identity import Identity, Name
-from freehold.claims.declaration import AccountReference, CustomKind
 from freehold.claims.model import ClaimedIdentity
+from freehold.custom_kind import AccountReference, CustomKind
 from freehold.kube.objects import Key
 from freehold.postgres.api import common
 from freehold.postgres.api.children import CNPG_DATABASES
@@ -32,8 +33,6 @@ from freehold.postgres.api.common import (
     Text,
     list_map_keys,
 )
-from freehold.snowflake.model.fields import immutable, unsupported
-from freehold.snowflake.model.references import ResourceRef
 
 
 class RoleStatus(AtomicStatus):

@@ -14,7 +14,7 @@ from freehold.base.quantity import parse_quantity
 from freehold.kube.objects import Object
 from freehold.postgres.api import versions
 from freehold.postgres.api.children import CNPG_CLUSTERS, ChildOwner, build_child, omit_none
-from freehold.postgres.api.common import ClusterNames
+from freehold.postgres.api.common import SUPERUSER, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget, SnapshotSource
 from freehold.postgres.api.versions import MajorVersionChange
@@ -35,7 +35,6 @@ from freehold.postgres.cnpg.diff import (
     prune_empty,
 )
 from freehold.postgres.cnpg.phases import HIBERNATION
-from freehold.postgres.cnpg.secrets import SUPERUSER
 
 SOURCE_NAME = "origin"
 """Name of the bootstrap source in `externalClusters`."""

@@ -8,11 +8,10 @@ from typing import Any
 from freehold.kube.objects import CONFIG_MAPS, Object
 from freehold.postgres.api.children import POOLERS, ChildOwner, build_child, omit_none
 from freehold.postgres.api.cluster_class import PoolerConfig
-from freehold.postgres.api.common import AccessMode, ClusterNames
+from freehold.postgres.api.common import SUPERUSER, AccessMode, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg.cluster import POOLER_METRICS_PORT, SCRAPE_ANNOTATIONS, scrape_metadata
 from freehold.postgres.cnpg.diff import METADATA, KeyedList, Leaf, Map, PartialMap, Struct
-from freehold.postgres.cnpg.secrets import SUPERUSER
 
 POOLER_CONTAINER = "pgbouncer"
 

@@ -6,17 +6,13 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from freehold.api.annotations import EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_DATABASES, ChildOwner, omit_none
 from freehold.postgres.api.common import DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import UNCHANGED, KeyedList, Leaf, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
-
-EXTENSIONS_ANNOTATION = "freehold.dev/extensions"
-"""Annotation on a CloudNativePG Database with the extensions that Freehold manages. Other items are preserved."""
-SCHEMAS_ANNOTATION = "freehold.dev/schemas"
-"""The same for schemas. Both are written together with their lists."""
 
 DEFAULT_TEMPLATE = "template0"
 """The template that contains no user data."""

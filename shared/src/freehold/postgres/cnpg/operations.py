@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
 from freehold.base.identity import digest
 from freehold.base.text import micro_time
 from freehold.kube.objects import Object
@@ -19,13 +20,6 @@ from freehold.postgres.api.common import ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE, RESTARTED_AT
-
-RESTART_ANNOTATION = "freehold.dev/restart"
-"""Any new value triggers a rolling restart, with the primary last."""
-SWITCHOVER_ANNOTATION = "freehold.dev/switchover-to"
-"""The value names the instance to promote."""
-BACKUP_ANNOTATION = "freehold.dev/backup"
-"""Any new value triggers a backup."""
 
 OPERATION_ANNOTATIONS = (RESTART_ANNOTATION, SWITCHOVER_ANNOTATION, BACKUP_ANNOTATION)
 

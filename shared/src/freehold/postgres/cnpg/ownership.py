@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any
 
+from freehold.api.annotations import OWNER_ANNOTATION, OWNER_UID_LABEL, RETAINED_FROM_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner, build_child, controller_of
@@ -129,14 +130,6 @@ def metadata_patch(live: Object, **metadata: Any) -> dict[str, Any]:
     """Return a metadata merge patch with UID and resourceVersion preconditions."""
     # The UID guards against a recreated object, the resourceVersion against a concurrently added owner.
     return {"metadata": {"uid": live.uid, "resourceVersion": live.resource_version, **metadata}}
-
-
-OWNER_UID_LABEL = "freehold.dev/owner-uid"
-"""Label with the UID of an owner in another namespace."""
-OWNER_ANNOTATION = "freehold.dev/owner"
-"""Informational annotation with the kind, namespace and name of that owner."""
-RETAINED_FROM_ANNOTATION = "freehold.dev/retained-from"
-"""Annotation with the namespace and name of the resource that retained the object."""
 
 
 def build_child_in_namespace(

@@ -11,6 +11,7 @@ from enum import StrEnum
 from random import Random
 from typing import Any
 
+from freehold.api.annotations import ROTATED_ANNOTATION
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.api.children import RELOAD_LABEL, ChildOwner, build_child, encode_secret_data, omit_none
 from freehold.postgres.api.cluster import PostgresClusterSpec
@@ -18,8 +19,6 @@ from freehold.postgres.api.common import ClusterNames, DatabaseNames, RoleType
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import METADATA, Leaf, Map, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
-
-SUPERUSER = "postgres"
 
 PASSWORD_LENGTH, PASSWORD_DIGITS = 32, 8
 """Length of a generated password and its number of digits. No character needs escaping in a URI."""
@@ -110,11 +109,6 @@ def _decode(text: str) -> str | None:
     except (binascii.Error, UnicodeDecodeError):
         return None
 
-
-ROTATE_ANNOTATION = "freehold.dev/rotate-passwords"
-"""PostgresDatabase annotation. Generated passwords are rotated whenever its value changes."""
-ROTATED_ANNOTATION = "freehold.dev/rotated"
-"""Secret annotation with the rotation token for which the current password was generated."""
 
 _SECRET_TYPE = "kubernetes.io/basic-auth"
 

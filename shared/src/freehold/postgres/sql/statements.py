@@ -18,7 +18,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql, identifier, keywords
 from freehold.claims.model import OwnershipProof, Retention
 from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
-from freehold.postgres.cnpg.secrets import SUPERUSER
+from freehold.postgres.api.common import SUPERUSER
 
 
 def should_retain(policy: str | None, proof: OwnershipProof | None) -> bool:

@@ -27,8 +27,8 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_private_key,
 )
 
+from freehold.api.common import SecretKeyReference
 from freehold.snowflake.client.errors import ConfigurationError, NotSupported, SecretNotFound
-from freehold.snowflake.model.secrets import SecretKeyReference
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
 

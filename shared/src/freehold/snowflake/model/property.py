@@ -13,6 +13,7 @@ from pydantic import BaseModel
 from pydantic.config import JsonDict
 from pydantic.fields import FieldInfo
 
+from freehold.api.markers import Marker
 from freehold.base import sql
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
@@ -388,6 +389,8 @@ def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
     fields: list[SpecField] = []
     for attribute, info in model.model_fields.items():
         prop = info.json_schema_extra
+        if isinstance(prop, Marker):
+            prop = Property(change=Change.IDENTITY) if prop.immutable else Property(unsupported=prop.unsupported)
         if isinstance(prop, Property):
             if prop.codec is INFERRED:
                 prop = replace(prop, codec=_infer_codec(info))

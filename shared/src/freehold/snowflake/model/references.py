@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Generator, Iterator, Mapping
-from dataclasses import dataclass
 from enum import Enum
 from functools import cache
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from freehold.api.common import Reference, ReferenceWithKind
+from freehold.api.common import Reference, ReferenceWithKind, ResourceRef, SecretKeyReference
 from freehold.api.model import Model, nested_model
 from freehold.base.identifiers import InvalidName, qualified, split_in_database, split_in_schema, validate_name
 from freehold.base.identity import Binding, Name
 from freehold.snowflake.model.property import Property, spec_fields
-from freehold.snowflake.model.secrets import SecretInput, SecretKeyReference
+from freehold.snowflake.model.secrets import SecretInput
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 if TYPE_CHECKING:
@@ -26,32 +25,6 @@ class Scope(Enum):
     ACCOUNT = 1
     DATABASE = 2
     SCHEMA = 3
-
-
-@dataclass(frozen=True, slots=True)
-class ResourceRef:
-    """A reference to a resource that is needed to resolve a name.
-
-    Attributes:
-        field: Path of the referring spec field, for messages.
-        weak: Only the name is needed, regardless of the state of the referenced object.
-        same_schema: The referenced object must be in the same schema.
-    """
-
-    kind: str
-    namespace: str
-    name: str
-    field: str
-    weak: bool = False
-    same_schema: bool = False
-
-    @property
-    def display_name(self) -> str:
-        """Kind, namespace and name, formatted for messages."""
-        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
-
-    def __str__(self) -> str:
-        return f"{self.display_name} in spec.{self.field}"
 
 
 NamePartsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[str, ...]]

@@ -8,30 +8,17 @@ HMAC, so it does not overwrite a password that the user has since changed.
 from __future__ import annotations
 
 import hmac
-from typing import Annotated, Any
+from typing import Any
 
-from pydantic import Field, StringConstraints
+from pydantic import Field
 
-from freehold.api.common import ObjectName
-from freehold.api.model import Model
+from freehold.api.common import SecretKeyReference
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import prop
 from freehold.snowflake.model.observation import FieldReader
 from freehold.snowflake.model.property import UNSET, IgnoredError, Property, Reset
-
-
-class SecretKeyReference(Model):
-    """Selects a key of a Secret in the resource's namespace."""
-
-    name: ObjectName
-    """Name of the Secret."""
-    key: Annotated[str, StringConstraints(min_length=1, max_length=253)]
-    """Key in its data."""
-
-    def __str__(self) -> str:
-        return f"Secret {self.name}, key {self.key}"
 
 
 class SecretInput(SecretKeyReference):

@@ -26,8 +26,8 @@ from freehold.snowflake.model.observation import Depth, Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.state import Absence
+from freehold.snowflake.planner.statements import build_create
 from freehold.snowflake.sql.query_tag import QueryTag
 
 QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
@@ -166,7 +166,7 @@ class Observer:
             return message
         # A spec that cannot be rendered was never sent, so there is nothing to redact.
         with suppress(InvalidName):
-            return diff.build_create(self.kind, self.target, self.spec).redact(message)
+            return build_create(self.kind, self.target, self.spec).redact(message)
         return message
 
     @property

@@ -17,9 +17,9 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import DetachPlan, Step
 from freehold.snowflake.observer import grants
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.decide_deletion import blocked_by_foreign_attachments, blockers_to_check, drop_blocker
 from freehold.snowflake.planner.state import Absence, ReconcileInput
+from freehold.snowflake.planner.statements import build_create, build_drop
 
 _CONTAINER_KINDS = ("Database", "Schema")
 """Container kinds, outermost first."""
@@ -135,8 +135,8 @@ async def _query_blocker(observer: Observer, blocker: DropBlocker) -> Sequence[R
 def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Observation, *, force: bool) -> Sql:
     """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
     if reverted := grants.revert_spec(observer, spec):
-        return diff.build_create(observer.kind, observer.target, reverted)
-    return diff.build_drop(observer.kind, observer.target, observed.row, force=force)
+        return build_create(observer.kind, observer.target, reverted)
+    return build_drop(observer.kind, observer.target, observed.row, force=force)
 
 
 async def find_drop_blocker(

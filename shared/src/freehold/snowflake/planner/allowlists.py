@@ -9,12 +9,13 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, Self
 
+from freehold.api.common import ResourceRef
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Name
-from freehold.claims.declaration import DeclaredKind
+from freehold.custom_kind import CustomKind
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import ResourceRef, find_references
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import LabelSelector, LabelSelectorRequirement, ProviderConfigSpec
 from freehold.snowflake.sql import bindings
@@ -62,7 +63,7 @@ class AccessRequest:
         reverts_on_delete: The acting role becomes a recipient when the resource is deleted.
     """
 
-    kind: DeclaredKind
+    kind: Kind | CustomKind
     namespace: str
     labels: Mapping[str, str]
     names: tuple[Name | Binding, ...]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from freehold.api.annotations import RECONCILE_NOW
 from freehold.api.reasons import Blocked, Reason
 from freehold.snowflake.model.kind import NO_TIMESTAMP
 from freehold.snowflake.model.observation import Observation
@@ -12,7 +13,6 @@ from freehold.snowflake.planner import diff, statements, validation
 from freehold.snowflake.planner.decide_deletion import retention_reason
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
-    RECONCILE_NOW,
     Absence,
     ClearIntent,
     Create,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Sequence
 from datetime import datetime, timedelta
 
+from freehold.api.annotations import CONFIRMED_UNTIL, TRANSFER_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec
-from freehold.claims.rules import TRANSFER_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.kind import Kind
@@ -36,7 +36,6 @@ from freehold.snowflake.planner.state import (
     visibility_hint,
 )
 from freehold.snowflake.provider.config import (
-    CONFIRMED_UNTIL,
     EXAMPLE_TIMESTAMP,
     DeletionSettings,
     deletions_confirmed_until,

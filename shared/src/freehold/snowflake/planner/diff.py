@@ -13,19 +13,15 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from freehold.base import sql
-from freehold.base.identifiers import InvalidName, needs_quotes
-from freehold.base.sql import Sql
+from freehold.base.identifiers import needs_quotes
 from freehold.base.text import truncate_middle
 from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import (
     FOREIGN_VALUE_REMEDY,
     Change,
-    ClausePosition,
     Property,
     SpecField,
-    Target,
     item_attributes,
     tracked_value_name,
     tracked_values,
@@ -64,106 +60,6 @@ def write_only_changes(
 
 def _write_only_field(path: str) -> SpecField:
     return SpecField(path, path, Property(change=Change.RECREATE))
-
-
-def build_create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
-    """Build the CREATE statement, or the bind statement for a binding.
-
-    OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
-
-    Args:
-        or_alter: Build CREATE OR ALTER, to update an object that we already own.
-
-    Raises:
-        InvalidName: A field contains an invalid name.
-    """
-    if kind.filling and target.binding:
-        return kind.filling.fill(target.binding, spec)
-    clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
-    if kind.create_prefix and (prefix := kind.create_prefix(spec)):
-        clauses[ClausePosition.BEFORE_TYPE].append(prefix)
-    for field in kind.fields:
-        if clause := _create_clause(field, spec, or_alter=or_alter):
-            clauses[field.property.position].append(clause)
-    elements = clauses[ClausePosition.ELEMENTS]
-    if kind.create_words:
-        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.create_words))
-    if kind.introduction and clauses[ClausePosition.PROPERTIES]:
-        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.introduction))
-    return sql.join(
-        (
-            sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
-            *clauses[ClausePosition.BEFORE_TYPE],
-            target.type,
-            target.bare_name,
-            *([sql.sql("({all})", all=sql.join(elements, ", "))] if elements or kind.arguments else ()),
-            *clauses[ClausePosition.AFTER_NAME],
-            *clauses[ClausePosition.PROPERTIES],
-            *clauses[ClausePosition.AFTER_PROPERTIES],
-            *clauses[ClausePosition.END],
-        )
-    )
-
-
-def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
-    """Verify that the spec's fields can be rendered in CREATE.
-
-    Args:
-        before: An already verified spec. Unchanged fields are skipped.
-
-    Raises:
-        InvalidName: A field contains an invalid name.
-    """
-    for field in kind.fields:
-        if before is None or field.value(spec) != field.value(before):
-            _create_clause(field, spec)
-
-
-def _create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
-    prop, value = field.property, field.value(spec)
-    if value is None or not prop.allowed_in_create(or_alter=or_alter):
-        return None
-    try:
-        return prop.create_clause(value, or_alter=or_alter)
-    except InvalidName as error:
-        raise InvalidName(f"spec.{field.name}: {error}") from error
-
-
-def create_privilege(kind: Kind) -> str:
-    """Return the privilege on the container that is needed to create an object of this kind.
-
-    Source: "Access control privileges" in the Snowflake documentation.
-    """
-    # All integration types share one privilege.
-    return f"CREATE {'INTEGRATION' if kind.object_type.endswith(' INTEGRATION') else kind.object_type}"
-
-
-def build_create_grant(kind: Kind, target: Target, role: str) -> Sql:
-    """Build the GRANT that allows the role to create the object."""
-    return sql.sql(
-        "GRANT {privilege} ON {container} TO ROLE {role}",
-        privilege=sql.keywords(create_privilege(kind)),
-        container=kind.container_clause(target),
-        role=sql.identifier(role),
-    )
-
-
-def build_drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
-    """Build the DROP statement, or the unbind statement for a binding.
-
-    IF EXISTS is never used, because its success proves nothing.
-
-    Args:
-        row: The SHOW row. May be None for a binding that is unbound regardless of its value.
-        force: Allow the statement to change dependent objects.
-    """
-    if kind.filling and target.binding:
-        binding = kind.filling.named(target.binding, row) if row else target.binding
-        if (statement := kind.filling.empty(binding, force)) is None:
-            raise ValueError(f"nothing empties {binding}")
-        return statement
-    restrict = sql.keywords(" RESTRICT" if kind.restricts and not force else "")
-    return sql.sql("DROP {type} {name}{restrict}", type=target.type, name=target.name, restrict=restrict)
 
 
 def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dict[str, str]:

@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.statements import create_privilege
 
 
 class AbsenceProof(StrEnum):
@@ -119,7 +119,7 @@ def required_account_privileges(kind: Kind) -> frozenset[str]:
 
 def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
     if kind.level is Scope.ACCOUNT and not kind.slots and not kind.created_by:
-        yield diff.create_privilege(kind), ""
+        yield create_privilege(kind), ""
     if kind.shown_with:
         yield kind.shown_with, "to see it:"
     for privilege, fields in kind.privileges.items():
@@ -139,7 +139,7 @@ def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
 
 
 def _create_privileges(kinds: Iterable[Kind], level: Scope) -> tuple[str, ...]:
-    privileges = (diff.create_privilege(kind) for kind in kinds if kind.level is level and not kind.slots)
+    privileges = (create_privilege(kind) for kind in kinds if kind.level is level and not kind.slots)
     return tuple(dict.fromkeys(privileges))
 
 

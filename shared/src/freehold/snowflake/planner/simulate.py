@@ -13,7 +13,7 @@ from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner import diff, hashes, statements
+from freehold.snowflake.planner import hashes, statements
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.state import (
     Absence,
@@ -27,6 +27,7 @@ from freehold.snowflake.planner.state import (
     ReportDrift,
     Update,
 )
+from freehold.snowflake.planner.statements import build_create, build_drop
 
 FinalDecision = Create | Update | Recreate | ReportDrift | InSync | Blocked
 """A decision that needs no further observation or claim update."""
@@ -69,7 +70,7 @@ def plan_statements(
         case ((Create() | Recreate()), _):
             row = observed.row if isinstance(observed, Observation) else None
             drops = (
-                (drop_statements or [diff.build_drop(kind, target, row, force=force)])
+                (drop_statements or [build_drop(kind, target, row, force=force)])
                 if isinstance(decision, Recreate)
                 else []
             )
@@ -95,7 +96,7 @@ def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql
         new_object = Observation({"name": target.parts[-1], **kind.newborn}, details=dict.fromkeys(kind.details, ()))
         diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
         steps += statements.build_alter(kind, target, spec, new_object, diffs)
-    return [diff.build_create(kind, target, spec), *(each.statement for each in steps)]
+    return [build_create(kind, target, spec), *(each.statement for each in steps)]
 
 
 def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:

@@ -11,10 +11,11 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from typing import Literal
 
+from freehold.api.annotations import ABANDON, ABANDON_DEPENDENTS, TRANSFER_ANNOTATION, is_abandoned
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.claims.model import ClaimSpec, Holder, OwnershipProof
-from freehold.claims.rules import TRANSFER_ANNOTATION, transfer_target
+from freehold.claims.rules import transfer_target
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -22,7 +23,6 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.provider.config import ABANDON_DEPENDENTS
 
 MAX_UPDATE_ATTEMPTS = 3
 """Number of consecutive updates after which a field that still differs is reported instead of retried."""
@@ -265,21 +265,6 @@ def format_resolve_all_grant(subject: ReconcileInput) -> str:
 def format_names(names: Sequence[str], limit: int = 5) -> str:
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
     return ", ".join(names[:limit]) + more
-
-
-FORCE_DESTROY = "freehold.dev/force-destroy"
-ABANDON = "freehold.dev/abandon-on-delete"
-RECONCILE_NOW = "freehold.dev/reconcile-now"
-
-
-def is_abandoned(annotations: Mapping[str, str]) -> bool:
-    """Return True if the abandon-on-delete annotation requests that the object be left in Snowflake."""
-    return annotations.get(ABANDON) == "true"
-
-
-def is_force_destroy(annotations: Mapping[str, str]) -> bool:
-    """Return True if the force-destroy annotation allows dropping the object with all its contents."""
-    return annotations.get(FORCE_DESTROY) == "true"
 
 
 def apply_annotations(

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
 from typing import Any
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import spec_fields
@@ -83,10 +84,6 @@ def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
         yield from ((f"{path}[{index}]", each) for index, each in enumerate(value))
     else:
         yield path, value
-
-
-FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
-"""Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
 
 
 def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:

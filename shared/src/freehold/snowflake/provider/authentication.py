@@ -8,10 +8,10 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, StringConstraints
 
+from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Rule
 from freehold.snowflake.model.fields import unsupported
-from freehold.snowflake.model.secrets import SecretKeyReference
 
 AuthenticationType = Literal[
     "KeyPair", "UsernamePassword", "WorkloadIdentity", "ProgrammaticAccessToken", "OAuthToken",

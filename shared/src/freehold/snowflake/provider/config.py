@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field, StringConstraints
 
+from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.common import Name, Status
 from freehold.api.model import Model
 from freehold.api.resource import (
@@ -36,13 +37,6 @@ Allowlist = Annotated[list[Annotated[str, StringConstraints(min_length=1, max_le
 Duration = Annotated[str, StringConstraints(pattern=r"^[0-9]+(s|m|h)$", max_length=7)]
 
 _SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600}
-
-
-ABANDON_DEPENDENTS = "freehold.dev/abandon-dependents"
-"""ProviderConfig annotation. If "true", resources being deleted are finalized without dropping their objects."""
-
-CONFIRMED_UNTIL = "freehold.dev/confirm-deletions-until"
-"""ProviderConfig annotation with an RFC 3339 time until which spec.deletion.maxPerHour is not enforced."""
 
 
 def parse_duration(duration: str) -> timedelta:

@@ -1,7 +1,7 @@
 """Backups, bootstrap sources and one-time operations requested by annotation."""
 
+from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
 from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, SCHEDULED_BACKUPS
-from freehold.postgres.cnpg import operations
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE, RESTARTED_AT
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.unit.controllers.postgres.scenarios.clusters import annotate, declare_full_cluster
@@ -57,7 +57,7 @@ async def test_object_store_is_kept_while_cluster_archives_to_it(full_cluster: P
 
 
 async def test_backups_are_suspended_during_hibernation(full_cluster: PostgresWorld) -> None:
-    annotate(full_cluster, {operations.BACKUP_ANNOTATION: "now"})
+    annotate(full_cluster, {BACKUP_ANNOTATION: "now"})
     for hibernated in (True, False):
         full_cluster.declare(hibernated=hibernated)
         await full_cluster.run()
@@ -97,9 +97,9 @@ async def test_annotation_requests_run_once(full_cluster: PostgresWorld) -> None
     annotate(
         full_cluster,
         {
-            operations.RESTART_ANNOTATION: "1",
-            operations.BACKUP_ANNOTATION: "1",
-            operations.SWITCHOVER_ANNOTATION: "orders-2",
+            RESTART_ANNOTATION: "1",
+            BACKUP_ANNOTATION: "1",
+            SWITCHOVER_ANNOTATION: "orders-2",
         },
     )
     await full_cluster.run()
@@ -115,7 +115,7 @@ async def test_annotation_requests_run_once(full_cluster: PostgresWorld) -> None
 
 
 async def test_invalid_request_does_not_block_others(full_cluster: PostgresWorld) -> None:
-    annotate(full_cluster, {operations.SWITCHOVER_ANNOTATION: "orders-7", operations.BACKUP_ANNOTATION: "now"})
+    annotate(full_cluster, {SWITCHOVER_ANNOTATION: "orders-7", BACKUP_ANNOTATION: "now"})
     await full_cluster.run()
     assert "name one of orders-1, orders-2" in full_cluster.condition("RequestsDone")
     assert full_cluster.api.all(BACKUPS)

@@ -4,11 +4,11 @@ from collections.abc import Callable, Mapping
 
 import pytest
 
+from freehold.api.annotations import RESTART_ANNOTATION
 from freehold.kube.errors import Conflict, Unavailable
 from freehold.kube.objects import CONFIG_MAPS
 from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
 from freehold.postgres.api.common import CLUSTERS
-from freehold.postgres.cnpg import operations
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE, PHASE_MAPPINGS
 from tests.harness.fakes.cnpg.api_server import parameters
 from tests.harness.fakes.cnpg.world import CLUSTER, RESYNC, PostgresWorld
@@ -34,7 +34,7 @@ CHANGES: Mapping[str, Callable[[PostgresWorld], None]] = {
     "a server more": lambda world: world.declare(instances=3),
     "a minor version": lambda world: world.declare(postgresVersion="18.2"),
     "larger volumes": lambda world: world.declare(storage="60Gi"),
-    "a restart": lambda world: annotate(world, {operations.RESTART_ANNOTATION: "now"}),
+    "a restart": lambda world: annotate(world, {RESTART_ANNOTATION: "now"}),
 }
 
 

@@ -6,8 +6,7 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from freehold.claims.rules import TRANSFER_ANNOTATION
-from freehold.postgres.cnpg.secrets import ROTATE_ANNOTATION
+from freehold.api.annotations import ROTATE_ANNOTATION, TRANSFER_ANNOTATION
 from tests.harness.fakes.cnpg.instance import Database, Role
 from tests.harness.fakes.cnpg.world import ControllerKilled, PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application

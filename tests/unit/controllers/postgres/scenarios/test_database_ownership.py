@@ -6,12 +6,12 @@ from copy import deepcopy
 
 import pytest
 
+from freehold.api.annotations import ABANDON, TRANSFER_ANNOTATION
 from freehold.claims.model import CLAIM
-from freehold.claims.rules import GRACE_PERIOD, TRANSFER_ANNOTATION
+from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES
 from freehold.postgres.api.common import CLUSTERS, DATABASES
-from freehold.snowflake.planner.state import ABANDON
 from tests.harness.fakes.cnpg.instance import Database, Role
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application

@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import ROTATE_ANNOTATION
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import CONFIG_MAPS, SECRETS
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, RELOAD_LABEL, encode_secret_data
 from freehold.postgres.api.common import CLUSTERS, DATABASES
-from freehold.postgres.cnpg.secrets import ROTATE_ANNOTATION
 from tests.harness.fakes.cnpg.instance import PUBLIC_CONNECT, Role
 from tests.harness.fakes.cnpg.world import NAMESPACE, RESYNC, PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application

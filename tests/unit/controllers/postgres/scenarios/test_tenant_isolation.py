@@ -6,9 +6,9 @@ from copy import deepcopy
 
 import pytest
 
+from freehold.api.annotations import FINALIZER
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.postgres.api.common import DATABASES
-from freehold_controllers.common.finalizers import FINALIZER
 from tests.harness.fakes.cnpg.instance import Database, Role
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application

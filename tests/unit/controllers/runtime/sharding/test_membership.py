@@ -11,18 +11,12 @@ from uuid import UUID
 
 import pytest
 
+from freehold.api.annotations import ASSIGNMENT_ANNOTATION, WATCH_NAMESPACES_ANNOTATION
 from freehold.base import context
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import (
-    ASSIGNMENT_ANNOTATION,
-    SHARD_COUNT,
-    SHARED_HOLDER,
-    ShardAssignment,
-    desired_shards,
-    lease_holder,
-)
+from freehold.kube.sharding import SHARD_COUNT, SHARED_HOLDER, ShardAssignment, desired_shards, lease_holder
 from freehold_controllers.runtime.sharding.partitions import NotActive
-from freehold_controllers.runtime.sharding.peers import WATCH_NAMESPACES_ANNOTATION, replica_lease_name
+from freehold_controllers.runtime.sharding.peers import replica_lease_name
 from tests.harness.fakes.virtual_time import VirtualTimeLoop
 from tests.unit.controllers.runtime.sharding.simulation import (
     GRACE_SECONDS,

@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import WATCH_NAMESPACES_ANNOTATION
 from freehold.kube.objects import LEASES
-from freehold_controllers.runtime.sharding.peers import WATCH_NAMESPACES_ANNOTATION, OverlappingInstallations
+from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
 from tests.harness.fakes.memory_kube import MemoryKube
 
 NAME = "freehold-account"

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import CONFIRMED_UNTIL, FINALIZER
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     AccountChanged,
@@ -17,8 +18,7 @@ from freehold.snowflake.client.errors import (
     TlsFailed,
     Unreachable,
 )
-from freehold.snowflake.provider.config import CONFIRMED_UNTIL, PROVIDER_CONFIG
-from freehold_controllers.common import finalizers
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.provider_config import KEY, ProviderConfigEnv
 
 READY, HEALTHY = {"Ready": ("True", "Available")}, {"Ready": ("True", "Available"), "Synced": ("True", "Available")}
@@ -85,13 +85,13 @@ async def test_conditions_with_same_reason_record_one_event() -> None:
 async def test_finalizer_is_not_removed_in_read_only_mode(read_only: bool) -> None:
     env = ProviderConfigEnv(read_only=read_only)
     metadata = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
-    metadata |= {"deletionTimestamp": "2026-11-30T12:00:00Z", "finalizers": [finalizers.FINALIZER]}
+    metadata |= {"deletionTimestamp": "2026-11-30T12:00:00Z", "finalizers": [FINALIZER]}
     if not read_only:
         await env.reconciler(KEY, 0.0)
         assert (PROVIDER_CONFIG.path.plural, "n", "default") not in env.kube.objects
         return
     assert await env.reconcile() == {"InUse": ("True", "InUse")}
-    assert env.config.finalizers == (finalizers.FINALIZER,)
+    assert env.config.finalizers == (FINALIZER,)
     assert "finalizers" not in env.kube.objects["secrets", "n", "s"]["metadata"]
 
 

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import FINALIZER, IN_USE
 from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.common import finalizers
 from freehold_controllers.common.secrets import CachedSecret
 from freehold_controllers.snowflake.custom.provider_config import CredentialProtector
 from tests.harness.fakes.reconciler import CrashingKube, CrashPoint, ProcessCrashed
@@ -24,9 +24,7 @@ class ProtectionEnv:
 
     def __init__(self, crash_point: CrashPoint) -> None:
         self.kube = CrashingKube(crash_point)
-        self.kube.put(
-            PROVIDER_CONFIG.path, "p", "n", spec=CREDENTIALS, status={}, metadata={"finalizers": [finalizers.FINALIZER]}
-        )
+        self.kube.put(PROVIDER_CONFIG.path, "p", "n", spec=CREDENTIALS, status={}, metadata={"finalizers": [FINALIZER]})
         self.kube.put(SECRETS, "s", "n")
         self.kube.put(ROLE_BINDINGS, "freehold-secrets", "n")
 
@@ -67,7 +65,7 @@ async def test_crash_leaves_no_finalizer_after_deletion(done: bool) -> None:
         crash_point = CrashPoint(at, done)
         env = ProtectionEnv(crash_point)
         await retry_after_crash(env.protect)
-        assert env.finalizers() == [[finalizers.IN_USE], [finalizers.IN_USE]]
+        assert env.finalizers() == [[IN_USE], [IN_USE]]
         await retry_after_crash(env.finalize)
         assert env.finalizers() == [[], []]
         assert env.config is None

@@ -8,12 +8,13 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 
+from freehold.api.annotations import SHARES_ANNOTATION
 from freehold.kube.lease import Lease
 from freehold.kube.objects import LEASES, Object
 from freehold.snowflake.client.rate_limiter import RateLimits
 from freehold.snowflake.client.rate_shares import FULL_SHARE, DemandReport
 from freehold.snowflake.provider.config import RateLimit
-from freehold_controllers.snowflake.rate_limits import SHARES_ANNOTATION, RateLimitSharing
+from freehold_controllers.snowflake.rate_limits import RateLimitSharing
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.snowflake_client import VERIFIED_SETTINGS
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from freehold.catalog.crd import build_crd
-from freehold.claims.declaration import CustomKind
+from freehold.custom_kind import CustomKind
 from freehold.postgres.api.cluster import CLUSTER
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 

@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import EXTENSIONS_ANNOTATION, OWNER_UID_LABEL
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.common import DATABASES, DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
-from freehold.postgres.cnpg.database import DATABASE_FIELDS, EXTENSIONS_ANNOTATION, build_database, database_progress
+from freehold.postgres.cnpg.database import DATABASE_FIELDS, build_database, database_progress
 from freehold.postgres.cnpg.diff import build_merge_patch
-from freehold.postgres.cnpg.ownership import OWNER_UID_LABEL
 from tests.harness.fakes.cnpg.objects import merge_patch, patched
 
 OWNER = ChildOwner(DATABASES, "dbs", "orders-app", "d-1")

@@ -7,9 +7,10 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import RESTART_ANNOTATION
 from freehold.postgres.cnpg import operations
 from freehold.postgres.cnpg.cluster import build_cluster
-from freehold.postgres.cnpg.operations import OPERATION_ANNOTATIONS, RESTART_ANNOTATION
+from freehold.postgres.cnpg.operations import OPERATION_ANNOTATIONS
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE, RESTARTED_AT
 from tests.harness.fakes.cnpg.objects import OWNER, patched, stored_cluster
 from tests.harness.postgres_specs import effective

@@ -7,10 +7,9 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import OWNER_UID_LABEL, RETAINED_FROM_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.postgres.cnpg.ownership import (
-    OWNER_UID_LABEL,
-    RETAINED_FROM_ANNOTATION,
     Ownership,
     add_owner_patch,
     check_child_ownership,

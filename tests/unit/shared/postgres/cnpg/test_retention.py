@@ -7,18 +7,12 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import OWNER_UID_LABEL, RETAINED_FROM_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.cluster import ManagedRolesStatus, RoleOwner
 from freehold.postgres.api.common import DATABASES
-from freehold.postgres.cnpg.ownership import (
-    OWNER_UID_LABEL,
-    RETAINED_FROM_ANNOTATION,
-    adopt_child_patch,
-    is_owned_by,
-    retain_patch,
-    was_retained_by,
-)
+from freehold.postgres.cnpg.ownership import adopt_child_patch, is_owned_by, retain_patch, was_retained_by
 from freehold.postgres.sql.statements import roles_owned_by
 from tests.harness.fakes.cnpg.objects import patched
 

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import OWNER_UID_LABEL
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.common import DATABASES, DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import build_merge_patch
-from freehold.postgres.cnpg.ownership import OWNER_UID_LABEL
 from freehold.postgres.cnpg.secrets import (
     COPY_FIELDS,
     build_application_copy,

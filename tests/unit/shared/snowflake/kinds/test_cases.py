@@ -42,7 +42,7 @@ from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
-from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
+from freehold.snowflake.planner.statements import build_alter, build_create, build_create_or_alter, build_drop
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
 from tests.harness.kind_cases import case_spec, case_targets
@@ -93,9 +93,9 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         _check_statements(case["asks"], [bulk_grants[0].query])
         targets = [kind.target_for(binding) for each in bulk_grants for binding in each.expand(case["objects"])]
     if "create" in case:
-        _check_statements(case["create"], [diff.build_create(kind, each, spec) for each in targets])
+        _check_statements(case["create"], [build_create(kind, each, spec) for each in targets])
         if "drop" in case:
-            _check_statements(case["drop"], [diff.build_drop(kind, each, case.get("show")) for each in targets])
+            _check_statements(case["drop"], [build_drop(kind, each, case.get("show")) for each in targets])
         return
     if "old" in case:
         old = kind.spec.model_validate(case["old"])
@@ -148,7 +148,7 @@ def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any])
     decision: object
     if case.get("deleted"):
         decision = decide_deletion(reconcile_input, observed)
-        sent = [diff.build_drop(kind, target, row)] if isinstance(decision, Drop) else []
+        sent = [build_drop(kind, target, row)] if isinstance(decision, Drop) else []
     else:
         reconcile_input, next_step = simulate(reconcile_input, observed)
         decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))

@@ -16,10 +16,10 @@ from typing import Any
 import pytest
 import yaml
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
 from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from tests.harness.fakes.sql_statement import SqlStatementEnv
 
 

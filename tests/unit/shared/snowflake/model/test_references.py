@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, Reference, ResourceRef
 from freehold.api.model import Model
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.fields import immutable, object_name, prop, ref
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change
-from freehold.snowflake.model.references import ResourceRef, Scope, find_references, with_resolved_names
+from freehold.snowflake.model.references import Scope, find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 

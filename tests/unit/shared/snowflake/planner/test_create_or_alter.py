@@ -17,6 +17,7 @@ from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff, statements
+from freehold.snowflake.planner.statements import build_create
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
 
@@ -217,7 +218,7 @@ def test_recreation_is_required_if_create_or_alter_is_unsupported() -> None:
 
 def test_create_omits_fields_that_only_create_or_alter_accepts() -> None:
     desired = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
-    assert diff.build_create(THING, THING.target(("X",)), desired).text == "CREATE THING \"X\" BODY = 'b'"
+    assert build_create(THING, THING.target(("X",)), desired).text == "CREATE THING \"X\" BODY = 'b'"
 
 
 PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": "CREATE VIEW V AS SELECT ID FROM T"}

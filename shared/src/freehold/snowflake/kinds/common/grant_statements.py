@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 
+from freehold.api.common import ResourceRef
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, printed_forms, split_in_schema
 from freehold.base.identity import Binding, Name, split_arguments
@@ -17,7 +18,7 @@ from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjec
 from freehold.snowflake.kinds.common.role_assignments import grant_statement, normalize_type, revoke_statement
 from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.references import ResourceRef, resolve_field
+from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes, privileges
 from freehold.snowflake.sql.bindings import BindingPart

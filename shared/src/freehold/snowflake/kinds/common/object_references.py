@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Generator, Iterator, Mapping
 
-from freehold.api.common import OneOf, ReferenceWithKind
+from freehold.api.common import OneOf, ReferenceWithKind, ResourceRef
 from freehold.api.resource import Rule, at_most_one
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import ResourceRef
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart

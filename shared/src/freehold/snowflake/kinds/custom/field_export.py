@@ -28,7 +28,7 @@ from freehold.api.resource import (
     duration_within,
 )
 from freehold.base.identity import Binding, Identity, Name
-from freehold.claims.declaration import CustomKind
+from freehold.custom_kind import CustomKind
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.fields import immutable

@@ -8,6 +8,7 @@ from typing import Annotated
 
 from pydantic import Field, StringConstraints
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.api.common import Name as StoredName
 from freehold.api.common import ObjectName, Status
 from freehold.api.model import Model
@@ -27,20 +28,15 @@ from freehold.api.resource import (
     Rule,
 )
 from freehold.base.identity import Binding, Identity, Name, digest
-from freehold.claims.declaration import CustomKind
+from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.fields import unsupported
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner.validation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.lexer import InvalidBody
-from freehold.snowflake.sql.script import ScriptPolicy
 
 SqlText = Annotated[str, StringConstraints(min_length=1, max_length=100_000)]
-
-OUTCOME_ANNOTATION = "freehold.dev/statement-outcome"
-"""Annotation with which a user confirms the outcome of a statement when a condition reports it as unknown."""
 
 
 class Expectation(Model):
@@ -190,7 +186,7 @@ def _iter_errors(spec: SQLStatementSpec) -> Iterator[str]:
         yield from (f"spec.observe: {each}" for each in script.read_only_errors(spec.observe))
 
 
-def _denials(spec: SQLStatementSpec, policy: ScriptPolicy) -> tuple[str, ...]:
+def _denials(spec: SQLStatementSpec, policy: StatementPolicy) -> tuple[str, ...]:
     scripts = (("execute", spec.execute), ("update", spec.update), ("revert", spec.revert))
     return tuple(f"spec.{field}: {each}" for field, text in scripts if text for each in policy.violations(text))
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import ConfigDict, StringConstraints
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.snowflake.kinds.common import arns
@@ -26,7 +26,7 @@ from freehold.snowflake.model.composite_fields import PropertyGroup, describe_gr
 from freehold.snowflake.model.fields import comment, prop, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Reset, set_to
-from freehold.snowflake.model.secrets import SecretKeyReference, secret
+from freehold.snowflake.model.secrets import secret
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=4096)]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.base import sql
 from freehold.base.sql import Sql
@@ -31,7 +31,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_property, object_level_parameter
 from freehold.snowflake.model.property import IgnoredError, Reset, Target
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.secrets import SecretKeyReference, from_secret, secret
+from freehold.snowflake.model.secrets import from_secret, secret
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
-from freehold.snowflake.planner.state import RECONCILE_NOW
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 KIND = "GrantPrivilegesToAccountRole"

@@ -12,7 +12,7 @@ from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError, Unreachable
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.diff import build_create_grant
+from freehold.snowflake.planner.statements import build_create_grant
 from freehold.snowflake.sql import bindings
 from freehold_controllers.runtime.worker import Result, RetryableError
 from freehold_controllers.snowflake.managed.create import _permission_hint

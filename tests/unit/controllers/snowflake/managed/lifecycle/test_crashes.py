@@ -10,6 +10,7 @@ from datetime import datetime
 import pytest
 
 from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, Holder, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import Object
@@ -158,7 +159,7 @@ async def test_public_schema_is_claimed_while_it_is_dropped() -> None:
 async def test_public_schema_claimed_by_another_resource_is_not_dropped() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False), "Database", {"dropPublicSchemaOnCreation": True})
     other = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="m", name="public", uid="u")
-    store = ClaimStore(env.kube)
+    store = ClaimStore(env.kube, resolve_holder)
     await store.create(new_claim(Identity("R.A", "SCHEMA", Name(("W", "PUBLIC"))), "O.A", other))
     await env.settle()
     assert not env.results('DROP SCHEMA "W"."PUBLIC"')

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.kube.objects import Key
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
@@ -45,7 +46,7 @@ def rig() -> ReconcilerRig:
 def set_force_new(rig: ReconcilerRig, key: Key) -> None:
     kind, stored = KINDS[key.kind], rig.stored(key)
     spec_hash = hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
-    stored["metadata"]["annotations"] = {validation.FORCE_NEW_ANNOTATION: spec_hash}
+    stored["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: spec_hash}
 
 
 @pytest.mark.parametrize(("kind", "before", "after", "clause"), CHANGES, ids=str)

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import Holder, new_claim
 from freehold.claims.store import ClaimStore
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -11,7 +12,7 @@ from tests.unit.controllers.snowflake.managed.ownership.claim_data import IDENTI
 
 @pytest.fixture
 def store() -> ClaimStore:
-    return ClaimStore(MemoryKube())
+    return ClaimStore(MemoryKube(), resolve_holder)
 
 
 @pytest.fixture

@@ -12,8 +12,10 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Reason
 from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
@@ -23,7 +25,6 @@ from freehold.snowflake.sql import bindings
 from freehold_controllers.common.claim_gc import collect_once
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.claims import check_ownership_recorded
 from freehold_controllers.snowflake.managed.context import ManagedResource
@@ -61,7 +62,7 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     if recorded:
         evidence = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
         claim = replace(claim, spec=claim.spec.model_copy(update={"evidence": evidence}))
-    store = ClaimStore(env.kube)
+    store = ClaimStore(env.kube, resolve_holder)
     await store.create(claim)
     dependencies: Any = SimpleNamespace(store=store, tracker=DependencyTracker(), reflectors={})
     manifest = {"objectType": "TABLE", "objectName": "D.S.T", "accountRole": "X"}
@@ -371,7 +372,9 @@ async def test_resource_deleted_before_first_reconcile_releases_claim_without_fi
     env.delete()
     holder = Holder(group=env.path.group, kind=env.kind, namespace="n", name="x", uid=metadata["uid"])
     # Admission has already created the claim.
-    await ClaimStore(env.kube).create(new_claim(Identity("R.A", "WAREHOUSE", Name(("W",))), "O.A", holder))
+    await ClaimStore(env.kube, resolve_holder).create(
+        new_claim(Identity("R.A", "WAREHOUSE", Name(("W",))), "O.A", holder)
+    )
     await env.new_reconciler()(env.key)
     assert env.kube.objects[env.store_key]["metadata"]["finalizers"] == ["example.com/another"]
     assert not env.claims

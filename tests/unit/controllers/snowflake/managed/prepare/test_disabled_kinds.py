@@ -7,13 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from freehold.api.annotations import FINALIZER
 from freehold.base.identity import Identity, Name
 from freehold.catalog import registry
 from freehold.claims.model import CLAIM, Holder, new_claim
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.common.finalizers import FINALIZER
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
 from freehold_controllers.snowflake.managed.context import Dependencies

@@ -8,7 +8,7 @@ import pytest
 
 from freehold.api.common import Name
 from freehold.api.resource import Domain
-from freehold.claims.declaration import KUBERNETES_ACCOUNT_KEY
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.base.identity import Identity, Name
-from freehold.claims.messages import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
+from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.claims.model import Claim, Holder, new_claim
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from enum import StrEnum
 
+from freehold.api.annotations import TRANSFER_ANNOTATION
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.claims.model import Claim, Holder
-from freehold.claims.rules import TRANSFER_ANNOTATION
 
 
 class OwnerDetail(StrEnum):

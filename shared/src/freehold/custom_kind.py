@@ -5,20 +5,25 @@ As for Snowflake kinds, the CRD, RBAC rules, admission checks and claims are der
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
+from freehold.api.common import ResourceRef
 from freehold.api.resource import Domain, Resource, ResourceType
 from freehold.base.identity import Binding, Identity
 from freehold.claims.model import ClaimedIdentity
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import ResourceRef
-from freehold.snowflake.sql.script import ScriptPolicy
 
 KUBERNETES_ACCOUNT_KEY = "kubernetes"
 """Account key for the identities of Kubernetes objects."""
+
+
+class StatementPolicy(Protocol):
+    """The installation's restrictions on SQL that users write."""
+
+    def violations(self, text: str) -> Iterator[str]:
+        """Yield a message for each statement that is not allowed."""
 
 
 @dataclass(frozen=True)
@@ -57,7 +62,7 @@ class CustomKind:
     account: AccountReference | None = None
     identities: Callable[[Any, Key, str], tuple[Identity, ...]] | None = None
     validate: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
-    denials: Callable[[Any, ScriptPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
+    denials: Callable[[Any, StatementPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
     names: Callable[[Any], tuple[Binding, ...]] = lambda _spec: ()
     validate_update: Callable[[Object, Object], str | None] = lambda _old, _new: None
     warnings: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
@@ -83,7 +88,3 @@ class CustomKind:
     def uses_provider(self) -> bool:
         """True if the spec refers to a ProviderConfig."""
         return "provider_ref" in self.resource.spec.model_fields
-
-
-DeclaredKind = Kind | CustomKind
-"""Any kind that users declare and a controller reconciles."""

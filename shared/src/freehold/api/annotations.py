@@ -1,0 +1,93 @@
+"""Names of all `freehold.dev/*` annotations, labels and finalizers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+# Finalizers
+
+FINALIZER = "freehold.dev/claim"
+"""Finalizer on Freehold's own resources."""
+IN_USE = "freehold.dev/in-use"
+"""Finalizer on Secrets and RoleBindings that Freehold depends on."""
+
+# Set by users on resources
+
+RECONCILE_NOW = "freehold.dev/reconcile-now"
+"""Any new value triggers a reconcile."""
+ABANDON = "freehold.dev/abandon-on-delete"
+"""If "true", a resource that is being deleted is finalized without dropping its object."""
+FORCE_DESTROY = "freehold.dev/force-destroy"
+"""If "true", the object is dropped even if it has contents or dependents."""
+FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
+"""Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
+TRANSFER_ANNOTATION = "freehold.dev/hand-over-to"
+"""Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind."""
+OUTCOME_ANNOTATION = "freehold.dev/statement-outcome"
+"""Annotation with which a user confirms the outcome of a statement when a condition reports it as unknown."""
+ABANDON_DEPENDENTS = "freehold.dev/abandon-dependents"
+"""ProviderConfig annotation. If "true", resources being deleted are finalized without dropping their objects."""
+CONFIRMED_UNTIL = "freehold.dev/confirm-deletions-until"
+"""ProviderConfig annotation with an RFC 3339 time until which spec.deletion.maxPerHour is not enforced."""
+
+# Set by users on PostgreSQL resources
+
+RESTART_ANNOTATION = "freehold.dev/restart"
+"""Any new value triggers a rolling restart, with the primary last."""
+SWITCHOVER_ANNOTATION = "freehold.dev/switchover-to"
+"""The value names the instance to promote."""
+BACKUP_ANNOTATION = "freehold.dev/backup"
+"""Any new value triggers a backup."""
+ROTATE_ANNOTATION = "freehold.dev/rotate-passwords"
+"""PostgresDatabase annotation. Generated passwords are rotated whenever its value changes."""
+
+# Set by Freehold on Claims and child objects
+
+HOLDER_LABEL = "freehold.dev/holder"
+"""Claim label with the hash of the holder's group, kind, namespace and name."""
+OWNER_ANNOTATION = "freehold.dev/owner"
+"""Informational annotation that names the owner of a Claim, for its printer column, or of a child object."""
+OWNER_UID_LABEL = "freehold.dev/owner-uid"
+"""Label with the UID of an owner in another namespace."""
+RETAINED_FROM_ANNOTATION = "freehold.dev/retained-from"
+"""Annotation with the namespace and name of the resource that retained the object."""
+EXTENSIONS_ANNOTATION = "freehold.dev/extensions"
+"""Annotation on a CloudNativePG Database with the extensions that Freehold manages. Other items are preserved."""
+SCHEMAS_ANNOTATION = "freehold.dev/schemas"
+"""The same for schemas. Both are written together with their lists."""
+ROTATED_ANNOTATION = "freehold.dev/rotated"
+"""Secret annotation with the rotation token for which the current password was generated."""
+
+# Set by Freehold on Leases
+
+CONTROLLER_LABEL = "freehold.dev/controller"
+"""Label on the assignment Lease and the replica Leases with the controller name, such as `freehold-schema`."""
+ASSIGNMENT_ANNOTATION = "freehold.dev/assignment"
+"""Annotation on the assignment Lease that contains `ShardAssignment.annotation_value`."""
+ASSIGNMENT_UID_ANNOTATION = "freehold.dev/follows"
+"""Annotation on a replica's Lease with the UID of the only assignment it may be using. Empty if there is none."""
+DRAINING_ANNOTATION = "freehold.dev/leaving"
+"""Annotation on a replica's Lease. It is `true` once the replica accepts no more shards."""
+WATCH_NAMESPACES_ANNOTATION = "freehold.dev/watch-namespaces"
+"""Lease annotation with the comma-separated namespaces that the holder reconciles. Empty means all."""
+SHARES_ANNOTATION = "freehold.dev/budget-shares"
+"""Lease annotation with the holder's demand and share of each account's rate limit, as a JSON `DemandReport`."""
+LOCK_LABEL = "freehold.dev/turn"
+"""Label of all lock Leases."""
+LOCK_DATA_ANNOTATION = "freehold.dev/note"
+"""Lease annotation that stores the value left for the next holder."""
+
+# Set by the chart
+
+EMULATOR_LABEL = "freehold.dev/emulator"
+"""Label on the objects of the chart's Snowflake emulator."""
+
+
+def is_abandoned(annotations: Mapping[str, str]) -> bool:
+    """Return True if the abandon-on-delete annotation requests that the object be kept."""
+    return annotations.get(ABANDON) == "true"
+
+
+def is_force_destroy(annotations: Mapping[str, str]) -> bool:
+    """Return True if the force-destroy annotation allows dropping the object with all its contents."""
+    return annotations.get(FORCE_DESTROY) == "true"

@@ -53,12 +53,12 @@ def _freeze_if_requested(file: Path) -> None:
 
 
 def _with_hooks(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
-    def require() -> None:
+    def check() -> None:
         _freeze_if_requested(folder / "before")
         fence()
         _freeze_if_requested(folder / "after")
 
-    return require
+    return check
 
 
 def main(folder: Path, clock: SkewedClock) -> None:
@@ -66,7 +66,7 @@ def main(folder: Path, clock: SkewedClock) -> None:
         executor: Executor, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any
     ) -> StatementResult:
         if statement.text.startswith("ALTER"):
-            options["precondition"] = _with_hooks(options["require"], folder)
+            options["precondition"] = _with_hooks(options["precondition"], folder)
         return await _SEND(executor, settings, statement, tag, **options)
 
     patch.object(Executor, "send", send).start()

@@ -86,4 +86,4 @@ def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None
         patch(name, value).start()
     # The tasks of all runs share one schema but no task graph. A task that the proxy blocks must not block the others.
     patch("freehold_controllers.snowflake.managed.update.graph_lock", lambda *_: nullcontext()).start()
-    importlib.import_module(f"freehold_controllers.{domain}.main").main()
+    getattr(importlib.import_module("freehold_controllers.snowflake.main"), f"{domain}_main")()

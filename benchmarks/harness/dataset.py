@@ -14,7 +14,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import cache, partial
-from pathlib import Path
 from typing import Any
 
 import orjson
@@ -31,6 +30,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold_devstack.base import progress
+from tests.harness.paths import SAMPLES
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.etcd import EtcdClient, resource_key
 
@@ -44,8 +44,6 @@ TEMPLATE_PREFIX = "original"
 """Name prefix of the template resources; the kind follows."""
 TEMPLATE_SCHEMA = "homeschema"
 """Schema that contains the templates. It is also the template for schemas."""
-
-_SAMPLES = Path(__file__).parents[2] / "docs/samples"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +77,7 @@ class DatasetItem:
 
 @cache
 def _load_sample(kind: str) -> dict[str, Any]:
-    return dict(yaml.safe_load((_SAMPLES / f"{kind.lower()}.yaml").read_text()))
+    return dict(yaml.safe_load((SAMPLES / f"{kind.lower()}.yaml").read_text()))
 
 
 @dataclass(frozen=True, slots=True)

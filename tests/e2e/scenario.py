@@ -5,15 +5,15 @@ from __future__ import annotations
 import json
 import random
 from collections.abc import Iterable, Iterator, Sequence
-from pathlib import Path
 from typing import Any
 
 import yaml
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.cluster import Cluster
+from tests.harness.paths import ROOT
 
-FOLDER = Path(__file__).parents[2] / "docs/scenarios/analytics-platform"
+FOLDER = ROOT / "docs/scenarios/analytics-platform"
 SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"
 """API versions of the Snowflake kinds, and of FieldExport and Claim."""
 

@@ -6,8 +6,6 @@ import re
 from pathlib import Path
 from textwrap import dedent
 
-DOCS = Path(__file__).parents[2] / "docs"
-
 
 def fenced_blocks(page: Path) -> list[tuple[str, str]]:
     """Return the language and text of each fenced block, including blocks inside lists."""

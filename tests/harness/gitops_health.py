@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Any
 
 import yaml
 from lupa.lua51 import LuaRuntime
 
-GUIDE = Path(__file__).parents[2] / "docs/guides/gitops.md"
+from tests.harness.paths import ROOT
+
+GUIDE = ROOT / "docs/guides/gitops.md"
 
 
 def kstatus(resource: Mapping[str, Any]) -> str:

@@ -1,3 +1,5 @@
+"""Specs and targets of the YAML test cases of the kinds."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -7,3 +7,5 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 
 CRDS = (ROOT / "crds").resolve()  # kubectl does not follow symlinks
+DOCS = ROOT / "docs"
+SAMPLES = DOCS / "samples"

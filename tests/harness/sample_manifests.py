@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
-from pathlib import Path
 from typing import Any, get_args
 
 import yaml
@@ -17,8 +16,7 @@ from freehold.snowflake.model.property import Change, SpecField, Target
 from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
 from freehold.snowflake.planner.statements import build_create
 from freehold.snowflake.sql.datatypes import signature
-
-SAMPLES = Path(__file__).parents[2] / "docs/samples"
+from tests.harness.paths import SAMPLES
 
 PLATFORM_NAMESPACE = "platform"
 """Namespace of the ProviderConfigs and of the referenced samples."""

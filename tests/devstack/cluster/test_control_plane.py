@@ -19,6 +19,7 @@ from freehold_devstack.base.processes import ProcessId, wait_until
 from freehold_devstack.build import conda
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.cluster.state import InstanceState
+from tests.harness.paths import ROOT
 
 
 def apply(control_plane: ControlPlane, namespace: str, *manifests: dict[str, object]) -> None:
@@ -81,7 +82,7 @@ def test_prebuilt_api_server_version_matches_lock_file(control_plane: ControlPla
 
 @pytest.mark.go
 def test_built_api_server_version_matches_go_mod(from_source: ControlPlane) -> None:
-    go_mod = Path(__file__).parents[3] / "devstack/kubernetes/go.mod"
+    go_mod = ROOT / "devstack/kubernetes/go.mod"
     assert f"k8s.io/kubernetes {server_version(from_source)}\n" in go_mod.read_text()
 
 

@@ -12,7 +12,8 @@ import snowflake.connector.aio
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate, issue
-from tests.devstack.snowflake.helpers import Connect, ManualClock, StartEmulator, UserKeys, private_der, public_pem
+from tests.devstack.snowflake.helpers import Connect, StartEmulator, UserKeys, private_der, public_pem
+from tests.harness.fakes.clock import ManualClock
 
 os.environ["SNOWFLAKE_DISABLE_PLATFORM_DETECTION"] = "true"
 
@@ -28,7 +29,8 @@ def certificate(tmp_path_factory: pytest.TempPathFactory) -> Certificate:
 
 
 @pytest.fixture
-def clock() -> ManualClock:
+def clock() -> ManualClock[float]:
+    """Return a clock that starts at the real time, which the driver puts in its tokens."""
     return ManualClock(time.time())
 
 
@@ -54,7 +56,7 @@ def seed(keys: UserKeys) -> Seed:
 
 
 @pytest.fixture
-async def start(seed: Seed, certificate: Certificate, clock: ManualClock) -> AsyncIterator[StartEmulator]:
+async def start(seed: Seed, certificate: Certificate, clock: ManualClock[float]) -> AsyncIterator[StartEmulator]:
     started: list[SnowflakeEmulator] = []
 
     async def start_one(**options: Any) -> SnowflakeEmulator:

@@ -1,3 +1,5 @@
+"""Keys and client helpers for the tests of the emulator."""
+
 import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
@@ -12,16 +14,6 @@ from snowflake.connector.errors import DatabaseError
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
-
-
-class ManualClock:
-    """A clock that tests advance manually. It must start near the real time, which the driver puts in its tokens."""
-
-    def __init__(self, now: float) -> None:
-        self.now = now
-
-    def __call__(self) -> float:
-        return self.now
 
 
 class UserKeys:

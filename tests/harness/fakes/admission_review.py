@@ -1,3 +1,5 @@
+"""Request bodies of AdmissionReviews."""
+
 from __future__ import annotations
 
 from typing import Any

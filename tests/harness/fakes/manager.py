@@ -1,3 +1,5 @@
+"""A scripted API server and a recording reconciler for the tests of the manager."""
+
 from __future__ import annotations
 
 from aiohttp import web

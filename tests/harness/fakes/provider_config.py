@@ -1,3 +1,5 @@
+"""An in-memory environment for the ProviderConfig reconciler."""
+
 from __future__ import annotations
 
 from contextlib import suppress

@@ -1,3 +1,5 @@
+"""Settings and a stub connection for the tests of the Snowflake client."""
+
 from __future__ import annotations
 
 import asyncio
@@ -19,14 +21,6 @@ class StubConnection:
 
     async def close(self) -> None:
         self.closed.set()
-
-
-@dataclass
-class Clock:
-    now: float = 0.0
-
-    def __call__(self) -> float:
-        return self.now
 
 
 ACCOUNT_KEY = "AWS_EU_CENTRAL_1.XY12345"

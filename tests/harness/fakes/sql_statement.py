@@ -1,3 +1,5 @@
+"""An in-memory environment for the SQLStatement reconciler."""
+
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping

@@ -1,3 +1,5 @@
+"""An in-memory account that enforces the order of READ and WRITE grants on a stage."""
+
 from __future__ import annotations
 
 import re

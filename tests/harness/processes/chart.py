@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Collection
-from pathlib import Path
 from typing import Any
 
 import yaml
 
 from freehold.catalog.registry import OPTIONAL_KINDS, RESOURCES
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.paths import ROOT
 
-CHART = Path(__file__).parents[3] / "charts/freehold"
+CHART = ROOT / "charts/freehold"
 NAMESPACE = "freehold"
 REGISTRY = "image.registry=registry.example"
 """The only chart value without a default."""

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import subprocess
-import sys
-import urllib.request
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiClient
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.harness.processes.webhook import WebhookProcess
 
 COMPONENTS = ("webhook", "account", "schema", "postgres")
 READY_SECONDS = 60.0
@@ -156,34 +155,14 @@ def webhook_process(release: Release, folder: Path, *options: str) -> Iterator[C
     Yields:
         A function that returns whether the webhook is ready.
     """
-    port, health_port = free_ports(2)
-    control_plane = release.control_plane
-    process = control_plane.spawn(
-        [
-            str(Path(sys.executable).parent / "freehold-webhook"),
-            f"--port={port}",
-            f"--health-port={health_port}",
-            f"--certificate-dir={folder}",
-            "--drain=0",
-            *options,
-        ],
-        env={"KUBECONFIG": str(control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook"))},
-        log=folder / "webhook.log",
-    )
-
-    def ready() -> bool:
-        assert process.poll() is None, (folder / "webhook.log").read_text()
-        try:
-            with urllib.request.urlopen(f"http://127.0.0.1:{health_port}/readyz", timeout=5):
-                return True
-        except OSError:
-            return False
-
+    kubeconfig = release.control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook")
+    webhook = WebhookProcess(release.control_plane, "freehold", folder, kubeconfig, ("--drain=0", *options))
+    webhook.start()
     try:
-        yield ready
+        yield lambda: asyncio.run(webhook.ready())
     finally:
-        process.kill()
-        process.wait()
+        webhook.process.kill()
+        webhook.process.wait()
 
 
 def _set_flags(values: tuple[str, ...]) -> tuple[str, ...]:

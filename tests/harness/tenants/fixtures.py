@@ -1,3 +1,5 @@
+"""Fixtures: an emulator per test package, and tenant namespaces per test."""
+
 from __future__ import annotations
 
 import secrets

@@ -1,3 +1,5 @@
+"""Initial accounts, roles and users of the emulator for the controller tests."""
+
 from __future__ import annotations
 
 from freehold.snowflake.kinds.registry import KINDS

@@ -277,7 +277,8 @@ def test_postgres_controller_reports_resource_metrics(running: RunningRelease) -
 
 
 def test_log_is_json_without_debug_level(running: RunningRelease) -> None:
-    lines = (running.folder / "webhook/webhook.log").read_text().splitlines()
+    [log] = running.folder.glob("webhook/webhook-*.log")
+    lines = log.read_text().splitlines()
     levels = {json.loads(line)["level"].lower() for line in lines}
     assert "info" in levels
     assert "debug" not in levels

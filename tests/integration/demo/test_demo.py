@@ -26,7 +26,8 @@ from freehold_devstack.demo.runner import NAME
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.demo.steps import CLEANUP_STEPS
 from freehold_devstack.snowflake.server.control_client import ControlClient
-from tests.harness.doc_examples import DOCS, fenced_blocks
+from tests.harness.doc_examples import fenced_blocks
+from tests.harness.paths import DOCS
 
 DEADLINE = 600
 

@@ -1,3 +1,5 @@
+"""Helpers to validate ProviderConfigs on the API server."""
+
 from __future__ import annotations
 
 from typing import Any

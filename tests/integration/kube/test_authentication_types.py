@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,6 +10,7 @@ import yaml
 
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
+from tests.harness.paths import ROOT
 from tests.integration.kube.provider_configs import CREDENTIALS, KEY_PAIR, dry_run_provider_config
 
 OAUTH = {
@@ -81,7 +81,7 @@ INVALID = {
 }
 
 
-GUIDE = Path(__file__).parents[3] / "docs/guides/authentication.md"
+GUIDE = ROOT / "docs/guides/authentication.md"
 
 
 @pytest.mark.parametrize("spec", VALID.values(), ids=VALID)

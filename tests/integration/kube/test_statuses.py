@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from pathlib import Path
 from typing import Any, Literal, get_args, get_origin
 
 import pytest
@@ -16,8 +15,8 @@ from freehold.catalog.registry import RESOURCES
 from freehold.kube.client import KubeClient
 from freehold.postgres.api.recovery import RecoveryTarget
 from freehold_controllers.common.status import write
+from tests.harness.paths import SAMPLES
 
-SAMPLES = Path(__file__).parents[3] / "docs/samples"
 TIME = "2026-11-30T12:00:00Z"
 VALUES: dict[type, Any] = {
     str: "x",

@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable
-from contextlib import AsyncExitStack, closing, suppress
+from contextlib import AsyncExitStack
 from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -22,6 +22,7 @@ from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.lease_history import latest_assignment, record_leases
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.relay import relay
 from tests.harness.shard_ownership import LeaseVersion
 
 DEADLINE = 90.0
@@ -127,14 +128,5 @@ class ReplicaGroup:
     async def _relay(
         self, replica: ReplicaProcess, requests: asyncio.StreamReader, client: asyncio.StreamWriter
     ) -> None:
-        async def forward(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
-            with closing(sink), suppress(OSError):
-                while data := await source.read(2**16):
-                    while replica.disconnected:  # noqa: ASYNC110  # set by another thread
-                        await asyncio.sleep(0.1)
-                    sink.write(data)
-
         address = urlsplit(self._control_plane.server)
-        with closing(client), suppress(ConnectionError):
-            responses, server = await asyncio.open_connection(address.hostname, address.port)
-            await asyncio.gather(forward(requests, server), forward(responses, client))
+        await relay(requests, client, address.hostname, address.port, paused=lambda: replica.disconnected)

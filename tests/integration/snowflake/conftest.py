@@ -15,7 +15,8 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate, issue
-from tests.integration.snowflake.helpers import PASSWORD, ManualClock, new_key
+from tests.harness.fakes.clock import ManualClock
+from tests.integration.snowflake.helpers import PASSWORD, new_key
 
 STATEMENTS = [
     "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE OPERATOR",
@@ -36,13 +37,13 @@ def certificate(tmp_path_factory: pytest.TempPathFactory) -> Certificate:
 
 
 @pytest.fixture
-def clock() -> ManualClock:
+def clock() -> ManualClock[float]:
     return ManualClock(time.time())
 
 
 @pytest.fixture
 async def emulator(
-    registered_key: tuple[KeyPair, str], certificate: Certificate, clock: ManualClock
+    registered_key: tuple[KeyPair, str], certificate: Certificate, clock: ManualClock[float]
 ) -> AsyncIterator[SnowflakeEmulator]:
     roles = ["OPERATOR", "DEPUTY", "seer above", "SEER"]
     operator = SeedUser(password=PASSWORD, rsa_public_key=registered_key[1], default_role="OPERATOR", roles=roles)

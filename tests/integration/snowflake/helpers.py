@@ -1,6 +1,6 @@
-from __future__ import annotations
+"""Credentials and a query tag for the tests of the Snowflake client."""
 
-from dataclasses import dataclass
+from __future__ import annotations
 
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
@@ -10,16 +10,6 @@ from freehold.snowflake.sql.query_tag import QueryTag
 
 PASSWORD = "correct horse"
 TAG = QueryTag("Database", "team", "sales", "0b5e")
-
-
-@dataclass
-class ManualClock:
-    """A clock that tests advance manually."""
-
-    now: float
-
-    def __call__(self) -> float:
-        return self.now
 
 
 def new_key(source: str) -> tuple[KeyPair, str]:

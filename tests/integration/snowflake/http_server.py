@@ -1,3 +1,5 @@
+"""A minimal HTTP server that acts as an OAuth token endpoint."""
+
 from __future__ import annotations
 
 import asyncio

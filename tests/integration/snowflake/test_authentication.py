@@ -41,7 +41,8 @@ from freehold_devstack.snowflake.engine.faults import Fault
 from freehold_devstack.snowflake.engine.seed import Seed
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate
-from tests.integration.snowflake.helpers import TAG, ManualClock
+from tests.harness.fakes.clock import ManualClock
+from tests.integration.snowflake.helpers import TAG
 
 ISSUER = "https://issuer.test"
 AUDIENCE = "https://freehold-devstack.test"
@@ -96,7 +97,7 @@ SEED = {
 
 
 @pytest.fixture
-async def emulator(certificate: Certificate, clock: ManualClock) -> AsyncIterator[SnowflakeEmulator]:
+async def emulator(certificate: Certificate, clock: ManualClock[float]) -> AsyncIterator[SnowflakeEmulator]:
     async with SnowflakeEmulator(Seed.model_validate(SEED), certificate, clock=clock, answer_within=0.2) as started:
         yield started
 
@@ -284,7 +285,7 @@ async def test_role_outside_token_scope_does_not_block_token_role(
 
 
 async def test_session_is_reopened_after_all_tokens_expire(
-    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient, clock: ManualClock
+    provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient, clock: ManualClock[float]
 ) -> None:
     provider.use_credential("OAuthClientCredentials", issuer)
     await snowflake.verify(provider.settings())

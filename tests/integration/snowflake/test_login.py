@@ -90,7 +90,7 @@ class Watch:
         if name.startswith("snowflake.connector"):
             print(name, os.environ.get("{DISABLE_PLATFORM_DETECTION}"))
 sys.meta_path.insert(0, Watch())
-import freehold.snowflake.driver
+import freehold.snowflake.client.driver
 """
     environment = {name: value for name, value in os.environ.items() if name != DISABLE_PLATFORM_DETECTION}
     actual = subprocess.run(

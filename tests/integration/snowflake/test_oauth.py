@@ -19,6 +19,7 @@ from freehold.snowflake.client.oauth import fetch_token
 from freehold.snowflake.client.settings import ConnectionSettings, Proxy
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate
+from tests.harness.relay import relay
 from tests.integration.snowflake.helpers import PASSWORD
 from tests.integration.snowflake.http_server import TOKEN_BODY, FixedResponseServer, http_response, serving
 
@@ -165,20 +166,8 @@ class ConnectProxy:
     async def __call__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.requests.append((await reader.readuntil(b"\r\n\r\n")).decode())
         host, _, port = self.requests[-1].split()[1].rpartition(":")
-        upstream_reader, upstream_writer = await asyncio.open_connection(host, int(port))
         writer.write(b"HTTP/1.1 200 Connection established\r\n\r\n")
-        await asyncio.gather(_pump(reader, upstream_writer), _pump(upstream_reader, writer))
-
-
-async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
-    try:
-        while data := await source.read(65536):
-            sink.write(data)
-            await sink.drain()
-    except OSError:
-        pass
-    finally:
-        sink.close()
+        await relay(reader, writer, host, int(port))
 
 
 async def test_token_request_uses_proxy_unless_bypassed(session: ConnectionSettings, certificate: Certificate) -> None:

@@ -18,7 +18,8 @@ from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold_devstack.snowflake.engine.faults import Fault
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
-from tests.integration.snowflake.helpers import TAG, ManualClock
+from tests.harness.fakes.clock import ManualClock
+from tests.integration.snowflake.helpers import TAG
 
 
 async def test_rows_have_lowercase_keys_and_utc_millisecond_timestamps(
@@ -220,7 +221,7 @@ async def test_long_statement_is_polled_until_finished(
 
 
 async def test_expired_session_token_is_renewed_without_login(
-    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator, clock: ManualClock
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator, clock: ManualClock[float]
 ) -> None:
     await snowflake.verify(settings)
     clock.now += 3700

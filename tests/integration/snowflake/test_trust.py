@@ -20,14 +20,14 @@ from tests.integration.snowflake.http_server import TOKEN_BODY, FixedResponseSer
 
 LOGIN_SCRIPT = f"""
 import asyncio, sys
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.credentials import Password
-from freehold.snowflake.settings import ConnectionSettings
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.settings import ConnectionSettings
 
 async def login():
     credential = Password("Secret", {PASSWORD!r})
     where = ("FREEHOLD-DEVSTACK", "127.0.0.1", int(sys.argv[1]))
-    async with Snowflake("test") as snowflake:
+    async with SnowflakeClient("test") as snowflake:
         facts = await snowflake.verify(ConnectionSettings("n/p", *where, "OPERATOR", None, None, credential))
         print(facts.user)
 

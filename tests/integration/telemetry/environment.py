@@ -1,3 +1,5 @@
+"""The processes and servers that the telemetry tests inspect."""
+
 from __future__ import annotations
 
 import secrets

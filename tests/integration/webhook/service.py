@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 import itertools
 from collections.abc import Coroutine
-from contextlib import suppress
 from types import TracebackType
 from typing import Any, Self
 
 from tests.harness.processes.webhook import WebhookProcess
+from tests.harness.relay import relay
 
 PROBE_INTERVAL_SECONDS = 0.5
 """A terminating process can receive new connections for up to this long."""
@@ -61,25 +61,8 @@ class FakeService:
             await asyncio.sleep(PROBE_INTERVAL_SECONDS)
 
     def _accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self._spawn(self._forward(reader, writer))
-
-    async def _forward(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        ready, writers = self._ready, [writer]
-        try:
-            with suppress(ConnectionError):
-                if ready:
-                    pod = ready[next(self._round_robin) % len(ready)]
-                    upstream_reader, upstream_writer = await asyncio.open_connection("127.0.0.1", pod.port)
-                    writers.append(upstream_writer)
-                    await asyncio.gather(_pipe(reader, upstream_writer), _pipe(upstream_reader, writer))
-        finally:
-            for stream in writers:
-                stream.close()
-            await asyncio.gather(*(stream.wait_closed() for stream in writers), return_exceptions=True)
-
-
-async def _pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    while data := await reader.read(65_536):
-        writer.write(data)
-        await writer.drain()
-    writer.close()
+        if self._ready:
+            pod = self._ready[next(self._round_robin) % len(self._ready)]
+            self._spawn(relay(reader, writer, "127.0.0.1", pod.port))
+        else:
+            writer.close()

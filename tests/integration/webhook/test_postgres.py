@@ -6,7 +6,6 @@ import asyncio
 import secrets
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -18,10 +17,8 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from tests.harness.paths import SAMPLES
 from tests.harness.processes.webhook import WebhookDeployment
-
-SAMPLES = Path(__file__).parents[3] / "docs/samples"
-
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 from freehold.api.reasons import RETRYABLE, WAITING, Reason
 from freehold_controllers.common import status
+from tests.harness.paths import ROOT
 
-ROOT = Path(__file__).parents[3]
 PAGE = (ROOT / "docs/reference/conditions.md").read_text()
 REASONS = (ROOT / "docs/reference/reasons.md").read_text()
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[3]
+from tests.harness.paths import ROOT
+
 PAGE = ROOT / "docs/reference/metrics.md"
 
 

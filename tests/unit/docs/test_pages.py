@@ -16,8 +16,8 @@ from freehold.cli.manifests import spec_errors
 from freehold.custom_kind import CustomKind
 from release.generate.pages import cli_commands
 from tests.harness.doc_examples import code_blocks
+from tests.harness.paths import ROOT
 
-ROOT = Path(__file__).parents[3]
 PAGES = sorted(
     path
     for pattern in ("*.md", "docs/**/*.md", "devstack/*.md", "charts/**/*.md", "certs/*.md", "benchmarks/*.md")

@@ -1,3 +1,5 @@
+"""An in-memory environment for admission tests."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -17,7 +17,8 @@ from freehold_devstack.snowflake.engine.queries import QueryRequest
 from freehold_devstack.snowflake.engine.seed import Seed
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.sql.errors import SqlError
-from tests.devstack.snowflake.helpers import ManualClock, http_client, log_in
+from tests.devstack.snowflake.helpers import http_client, log_in
+from tests.harness.fakes.clock import ManualClock
 
 MASTER_VALIDITY = 14400
 PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'f'"
@@ -80,7 +81,7 @@ async def test_malformed_jwt_is_rejected(http: aiohttp.ClientSession, part: str)
 
 
 @pytest.fixture
-def engine(seed: Seed, clock: ManualClock) -> Engine:
+def engine(seed: Seed, clock: ManualClock[float]) -> Engine:
     engine = Engine(clock=clock)
     engine.add_accounts(*seed.accounts)
     return engine
@@ -235,7 +236,7 @@ def open_sessions(store: SessionStore) -> Iterator[tuple[Session, str]]:
         yield session, store.open(session).master
 
 
-def test_abandoned_session_is_eventually_removed(clock: ManualClock) -> None:
+def test_abandoned_session_is_eventually_removed(clock: ManualClock[float]) -> None:
     store = SessionStore(clock, master_validity=MASTER_VALIDITY)
     sessions = open_sessions(store)
     (gone, gone_master), (kept, _) = next(sessions), next(sessions)

@@ -1,3 +1,5 @@
+"""The emulated Snowflake account of the chart tests."""
+
 from __future__ import annotations
 
 import json

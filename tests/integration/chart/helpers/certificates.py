@@ -1,3 +1,5 @@
+"""Helpers to read the certificates of a release."""
+
 from __future__ import annotations
 
 import base64

@@ -1,3 +1,5 @@
+"""Helpers to search rendered manifests."""
+
 from __future__ import annotations
 
 from typing import Any

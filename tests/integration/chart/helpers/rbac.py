@@ -1,3 +1,5 @@
+"""The expected and the actual permissions of the chart's service accounts."""
+
 from __future__ import annotations
 
 from freehold.api.resource import Domain

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import yaml
@@ -11,9 +10,8 @@ from freehold.api.resource import Domain
 from freehold.base.identity import Binding, Identity
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.kinds.registry import KINDS
+from tests.harness.paths import SAMPLES
 from tests.harness.tenants.tenant import Tenant
-
-SAMPLES = Path(__file__).parents[4] / "docs/samples"
 
 
 def _sample(kind: str) -> dict[str, Any]:

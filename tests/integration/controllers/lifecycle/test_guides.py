@@ -10,7 +10,8 @@ from pathlib import Path
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda
-from tests.harness.doc_examples import DOCS, code_blocks, fenced_blocks
+from tests.harness.doc_examples import code_blocks, fenced_blocks
+from tests.harness.paths import DOCS
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
 from tests.harness.terraform import RESOURCES, run_import
 

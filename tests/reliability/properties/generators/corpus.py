@@ -6,15 +6,13 @@ import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import chain
-from pathlib import Path
 from typing import Any
 
 import yaml
 
+from tests.harness.paths import ROOT
 from tests.reliability.properties.generators import hostile_strings
 from tests.reliability.properties.generators.schemas import SchemaNode
-
-_ROOT = Path(__file__).parents[4]
 
 
 @cache
@@ -37,7 +35,7 @@ def _specs(kind: str) -> Iterator[Mapping[str, Any]]:
 
 
 def _read(path: str) -> Iterator[Any]:
-    with (_ROOT / path).open() as file:
+    with (ROOT / path).open() as file:
         yield from yaml.load_all(file, yaml.CSafeLoader)
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -38,8 +37,8 @@ from release.generate.decision_table import (
     build_input,
     page,
 )
+from tests.harness.paths import ROOT
 
-ROOT = Path(__file__).parents[4]
 KINDS = ("Database", "Warehouse")
 Case = tuple[ReconcileInput, ObservedState | None]
 

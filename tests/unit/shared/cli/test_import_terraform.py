@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,6 +11,7 @@ from typer.testing import CliRunner
 
 from freehold.cli.import_terraform import KINDS_BY_TERRAFORM_TYPE
 from freehold.cli.main import app
+from tests.harness.paths import ROOT
 from tests.harness.terraform import RESOURCES, run_import
 
 ADOPTS = {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -84,6 +84,6 @@ def test_invalid_input_suggests_terraform_show(text: str) -> None:
 
 
 def test_every_supported_type_is_tested_and_documented() -> None:
-    guide = (Path(__file__).parents[4] / "docs/migration/terraform.md").read_text()
+    guide = (ROOT / "docs/migration/terraform.md").read_text()
     assert set(re.findall(r"snowflake_\w+", " ".join(RESOURCES))) == KINDS_BY_TERRAFORM_TYPE.keys()
     assert set(re.findall(r"`(snowflake_\w+)`", guide)) == KINDS_BY_TERRAFORM_TYPE.keys()

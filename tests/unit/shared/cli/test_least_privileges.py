@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from copy import deepcopy
-from pathlib import Path
 
 import pytest
 
@@ -18,6 +17,7 @@ from freehold.snowflake.planner.role_script import AbsenceProof
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.paths import ROOT
 from tests.harness.sample_manifests import load_sample
 from tests.harness.tenants.seed import SEED
 
@@ -114,7 +114,7 @@ async def test_read_only_role_plans_same_changes_as_freehold_role(
         return {each.resource.kind: each for each in entries}
 
     own = await plan()
-    page = (Path(__file__).parents[4] / "docs/guides/plan.md").read_text()
+    page = (ROOT / "docs/guides/plan.md").read_text()
     for statement in re.findall(r"^((?:CREATE ROLE|GRANT .*) PLAN_READER);", page, re.MULTILINE):
         rig.sql(statement)
     rig.role = "PLAN_READER"

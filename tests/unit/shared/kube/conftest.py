@@ -1,3 +1,5 @@
+"""Fixtures: a scripted API server and its client."""
+
 from __future__ import annotations
 
 import asyncio

@@ -1,3 +1,5 @@
+"""Tests of conditions, their messages and timestamps."""
+
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta

@@ -15,6 +15,7 @@ import pytest
 from freehold.kube.client import KubeClient
 from freehold.kube.events import MAX_DISTINCT_NOTES, MAX_NOTE_BYTES, EventRecorder
 from freehold.kube.objects import Object
+from tests.harness.fakes.clock import ManualClock
 from tests.harness.fakes.scripted_api import Script, disconnect, error_response, reply
 
 RESOURCE = Object(
@@ -26,16 +27,11 @@ RESOURCE = Object(
 )
 
 
-class Clock:
-    def __init__(self) -> None:
-        self.now = datetime(2030, 1, 1, tzinfo=UTC)
-
-    def __call__(self) -> datetime:
-        return self.now
+START = datetime(2030, 1, 1, tzinfo=UTC)
 
 
 @asynccontextmanager
-async def recording(kube: KubeClient, clock: Clock) -> AsyncIterator[EventRecorder]:
+async def recording(kube: KubeClient, clock: ManualClock[datetime]) -> AsyncIterator[EventRecorder]:
     recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=clock)
     task = asyncio.create_task(recorder.run())
     try:
@@ -51,7 +47,7 @@ async def bodies(script: Script) -> list[dict[str, Any]]:
 
 async def test_event_includes_reporter_reason_and_object(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
-    async with recording(kube, Clock()) as recorder:
+    async with recording(kube, ManualClock(START)) as recorder:
         recorder.record(RESOURCE, "Normal", "Created", "made it")
     [body] = await bodies(script)
     assert script.requests[0].path == "/apis/events.k8s.io/v1/namespaces/n/events"
@@ -63,13 +59,13 @@ async def test_event_includes_reporter_reason_and_object(kube: KubeClient, scrip
 
 async def test_event_for_cluster_scoped_object_uses_default_namespace(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
-    async with recording(kube, Clock()) as recorder:
+    async with recording(kube, ManualClock(START)) as recorder:
         recorder.record(Object({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "x"}}), "Normal", "Seen", "")
     assert script.requests[0].path == "/apis/events.k8s.io/v1/namespaces/default/events"
 
 
 async def test_repeated_event_updates_series_periodically(kube: KubeClient, script: Script) -> None:
-    clock = Clock()
+    clock = ManualClock(START)
     script.then(reply({}, 201), reply({}))
     async with recording(kube, clock) as recorder:
         for _ in range(11):
@@ -82,7 +78,7 @@ async def test_repeated_event_updates_series_periodically(kube: KubeClient, scri
 
 async def test_many_long_errors_produce_few_truncated_events(kube: KubeClient, script: Script) -> None:
     script.then(*[reply({}, 201)] * 100)
-    async with recording(kube, Clock()) as recorder:
+    async with recording(kube, ManualClock(START)) as recorder:
         for attempt in range(100):
             recorder.record(RESOURCE, "Warning", "Failed", f"SQL compilation error {'x' * 5000} (query {attempt:04})")
     written = await bodies(script)
@@ -93,7 +89,7 @@ async def test_many_long_errors_produce_few_truncated_events(kube: KubeClient, s
 
 
 async def test_repeat_after_quiet_period_creates_new_event(kube: KubeClient, script: Script) -> None:
-    clock = Clock()
+    clock = ManualClock(START)
     script.then(*[reply({}, 201)] * 2)
     async with recording(kube, clock) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
@@ -103,7 +99,7 @@ async def test_repeat_after_quiet_period_creates_new_event(kube: KubeClient, scr
 
 
 async def test_expired_event_is_recreated_with_its_series(kube: KubeClient, script: Script) -> None:
-    clock = Clock()
+    clock = ManualClock(START)
     script.then(reply({}, 201), error_response(404, "NotFound"), reply({}, 201))
     async with recording(kube, clock) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
@@ -114,7 +110,7 @@ async def test_expired_event_is_recreated_with_its_series(kube: KubeClient, scri
 
 
 async def test_event_with_lost_response_is_patched_on_repeat(kube: KubeClient, script: Script) -> None:
-    clock = Clock()
+    clock = ManualClock(START)
     script.then(disconnect, reply({}))
     async with recording(kube, clock) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
@@ -125,7 +121,7 @@ async def test_event_with_lost_response_is_patched_on_repeat(kube: KubeClient, s
 
 async def test_rejected_events_are_dropped(kube: KubeClient, script: Script) -> None:
     script.then(error_response(403, "Forbidden"), reply({}, 201))
-    async with recording(kube, Clock()) as recorder:
+    async with recording(kube, ManualClock(START)) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
         recorder.record(RESOURCE, "Normal", "Created", "yes")
     assert script.verbs == ["POST", "POST"]
@@ -136,7 +132,7 @@ async def test_event_is_logged_once_with_resource_context(
 ) -> None:
     for _ in range(2):
         script.then(reply({}, 201))
-    clock = Clock()
+    clock = ManualClock(START)
     with caplog.at_level(logging.INFO, "freehold.kube.events"):
         async with recording(kube, clock) as recorder:
             for _ in range(3):
@@ -155,6 +151,6 @@ async def test_event_rejected_by_terminating_namespace_logs_no_warning(
     status = {"kind": "Status", "reason": "Forbidden", "message": "no", "details": {"causes": [{"reason": cause}]}}
     script.then(reply(status, 403))
     with caplog.at_level(logging.INFO, "freehold.kube.events"):
-        async with recording(kube, Clock()) as recorder:
+        async with recording(kube, ManualClock(START)) as recorder:
             recorder.record(RESOURCE, "Normal", "Created", "made it")
     assert [each.levelname for each in caplog.records][1:] == levels

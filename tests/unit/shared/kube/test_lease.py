@@ -11,20 +11,13 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
 from freehold.kube.lease import Lease, LeaseObserver
 from freehold.kube.objects import Object
+from tests.harness.fakes.clock import ManualClock
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.scripted_api import Store, client_for
 
 pytestmark = pytest.mark.usefixtures("skipped_delays")
 
 DURATION = timedelta(seconds=15)
-
-
-class Clock:
-    def __init__(self) -> None:
-        self.now = 1000.0
-
-    def __call__(self) -> float:
-        return self.now
 
 
 @pytest.fixture
@@ -39,18 +32,18 @@ async def store_client(store: Store) -> AsyncIterator[KubeClient]:
 
 
 @pytest.fixture
-def clock() -> Clock:
-    return Clock()
+def clock() -> ManualClock[float]:
+    return ManualClock(1000.0)
 
 
 @pytest.fixture
-async def own_lease(store_client: KubeClient, clock: Clock) -> Lease:
+async def own_lease(store_client: KubeClient, clock: ManualClock[float]) -> Lease:
     lease = Lease(store_client, "ns", "member", "a", DURATION, clock=clock)
     await lease.renew()
     return lease
 
 
-async def test_expiry_is_measured_from_before_renewal_request(clock: Clock) -> None:
+async def test_expiry_is_measured_from_before_renewal_request(clock: ManualClock[float]) -> None:
     kube = MemoryKube()
     kube.before_request = lambda *_: setattr(clock, "now", clock.now + 4)
     lease = Lease(kube, "ns", "member", "a", DURATION, clock=clock)
@@ -65,7 +58,7 @@ async def test_holder_recreates_deleted_lease(own_lease: Lease, store: Store) ->
 
 
 async def test_lease_expires_when_observed_unchanged_for_its_duration(
-    own_lease: Lease, store: Store, clock: Clock
+    own_lease: Lease, store: Store, clock: ManualClock[float]
 ) -> None:
     observer = LeaseObserver(clock)
     for _ in range(2):
@@ -79,7 +72,9 @@ async def test_lease_expires_when_observed_unchanged_for_its_duration(
         assert observer.expired(observed)
 
 
-async def test_renewal_with_lost_response_is_recognized(own_lease: Lease, store: Store, clock: Clock) -> None:
+async def test_renewal_with_lost_response_is_recognized(
+    own_lease: Lease, store: Store, clock: ManualClock[float]
+) -> None:
     store.down = True
     clock.now += 5
     with pytest.raises(Unavailable):
@@ -91,7 +86,7 @@ async def test_renewal_with_lost_response_is_recognized(own_lease: Lease, store:
     assert own_lease.expires == clock.now + 15
 
 
-async def test_release_deletes_lease(own_lease: Lease, store: Store, clock: Clock) -> None:
+async def test_release_deletes_lease(own_lease: Lease, store: Store, clock: ManualClock[float]) -> None:
     await own_lease.release()
     assert own_lease.expires < clock.now
     assert not store.objects

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
-from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -14,6 +13,7 @@ from freehold.api.annotations import LOCK_DATA_ANNOTATION
 from freehold.kube.client import KubeClient
 from freehold.kube.lease_lock import UNUSED_LEASE_TTL, LeaseLock
 from freehold.kube.objects import Object
+from tests.harness.fakes.clock import ManualClock
 from tests.harness.fakes.scripted_api import Store, client_for, until
 
 pytestmark = pytest.mark.usefixtures("skipped_delays")
@@ -21,16 +21,15 @@ pytestmark = pytest.mark.usefixtures("skipped_delays")
 DURATION = timedelta(seconds=15)
 LEASE = "freehold-login-x"
 
-
-@dataclass
-class Clock:
-    now: datetime = datetime(2026, 11, 30, tzinfo=UTC)
+START = datetime(2026, 11, 30, tzinfo=UTC)
 
 
 class LockClient(LeaseLock):
     """A lock client whose API server time is controlled by the test."""
 
-    def __init__(self, kube: KubeClient, instance: str, clock: Clock, duration: timedelta = DURATION) -> None:
+    def __init__(
+        self, kube: KubeClient, instance: str, clock: ManualClock[datetime], duration: timedelta = DURATION
+    ) -> None:
         super().__init__(kube, "ns", instance, duration)
         self._clock = clock
 
@@ -56,15 +55,17 @@ async def kube(store: Store) -> AsyncIterator[KubeClient]:
 
 
 @pytest.fixture
-def clock() -> Clock:
-    return Clock()
+def clock() -> ManualClock[datetime]:
+    return ManualClock(START)
 
 
 def ignore_annotation(_annotation: str) -> None:
     """Acquire the lock regardless of its annotation."""
 
 
-async def test_lock_is_exclusive_and_passes_annotation_to_next_holder(kube: KubeClient, clock: Clock) -> None:
+async def test_lock_is_exclusive_and_passes_annotation_to_next_holder(
+    kube: KubeClient, clock: ManualClock[datetime]
+) -> None:
     holders: list[str] = []
 
     async def acquire(process: LeaseLock) -> None:
@@ -81,7 +82,9 @@ async def test_lock_is_exclusive_and_passes_annotation_to_next_holder(kube: Kube
     assert await processes[0].read_annotation("login-x") == "6"
 
 
-async def test_annotation_check_can_abort_wait_without_writes(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_annotation_check_can_abort_wait_without_writes(
+    kube: KubeClient, clock: ManualClock[datetime], store: Store
+) -> None:
     first, second = LockClient(kube, "a", clock), LockClient(kube, "b", clock)
     read = asyncio.Event()
 
@@ -108,7 +111,7 @@ async def test_annotation_check_can_abort_wait_without_writes(kube: KubeClient, 
 
 
 async def test_lock_of_killed_process_is_acquired_only_after_lease_expires(
-    kube: KubeClient, clock: Clock, store: Store
+    kube: KubeClient, clock: ManualClock[datetime], store: Store
 ) -> None:
     killed = LockClient(kube, "a", clock)
     await killed._acquire("login-x", ignore_annotation)
@@ -121,7 +124,7 @@ async def test_lock_of_killed_process_is_acquired_only_after_lease_expires(
 
     waiting = asyncio.create_task(acquire())
     for seconds in (0, 15):
-        clock.now = Clock.now + timedelta(seconds=seconds)
+        clock.now = START + timedelta(seconds=seconds)
         for _ in range(2):
             reads.clear()
             await reads.wait()
@@ -135,13 +138,15 @@ async def test_lock_of_killed_process_is_acquired_only_after_lease_expires(
         assert store.objects[LEASE]["spec"]["holderIdentity"].startswith("c_")
 
 
-async def test_held_lock_is_renewed(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_held_lock_is_renewed(kube: KubeClient, clock: ManualClock[datetime], store: Store) -> None:
     async with LockClient(kube, "a", clock, timedelta(seconds=0.03)).lock("login-x", ignore_annotation):
         clock.now += timedelta(seconds=60)
         await until(lambda: store.objects[LEASE]["spec"]["renewTime"].startswith("2026-11-30T00:01"))
 
 
-async def test_canceled_holder_releases_lock_immediately(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_canceled_holder_releases_lock_immediately(
+    kube: KubeClient, clock: ManualClock[datetime], store: Store
+) -> None:
     acquired = asyncio.Event()
 
     async def hang() -> None:
@@ -157,7 +162,7 @@ async def test_canceled_holder_releases_lock_immediately(kube: KubeClient, clock
     assert store.objects[LEASE]["spec"]["holderIdentity"] == ""
 
 
-async def test_lock_expires_if_release_fails(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_lock_expires_if_release_fails(kube: KubeClient, clock: ManualClock[datetime], store: Store) -> None:
     process = LockClient(kube, "a", clock)
     async with process.lock("login-x", ignore_annotation):
         store.down = True
@@ -171,7 +176,7 @@ async def test_lock_expires_if_release_fails(kube: KubeClient, clock: Clock, sto
 
 
 async def test_late_renewal_does_not_lose_annotation(
-    kube: KubeClient, clock: Clock, store: Store, monkeypatch: pytest.MonkeyPatch
+    kube: KubeClient, clock: ManualClock[datetime], store: Store, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     read, late = kube.get, iter(["late"])
 
@@ -190,7 +195,7 @@ async def test_late_renewal_does_not_lose_annotation(
 
 
 async def test_release_times_out_if_server_does_not_respond(
-    kube: KubeClient, clock: Clock, monkeypatch: pytest.MonkeyPatch
+    kube: KubeClient, clock: ManualClock[datetime], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def hang(*_: object) -> None:
         await asyncio.Event().wait()
@@ -204,7 +209,7 @@ async def test_release_times_out_if_server_does_not_respond(
 
 @pytest.mark.parametrize(("age", "kept"), [(UNUSED_LEASE_TTL, True), (UNUSED_LEASE_TTL + timedelta(seconds=1), False)])
 async def test_lease_unused_for_a_day_is_garbage_collected(
-    kube: KubeClient, clock: Clock, store: Store, age: timedelta, kept: bool
+    kube: KubeClient, clock: ManualClock[datetime], store: Store, age: timedelta, kept: bool
 ) -> None:
     process = LockClient(kube, "a", clock)
     async with process.lock("login-x", ignore_annotation) as lock:

@@ -1,3 +1,5 @@
+"""Tests of the log formats and of the probe and metrics endpoints."""
+
 from __future__ import annotations
 
 import io

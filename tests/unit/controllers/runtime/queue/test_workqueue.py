@@ -23,21 +23,14 @@ from freehold_controllers.runtime.workqueue import (
     QueueClosed,
     WorkQueue,
 )
+from tests.harness.fakes.clock import ManualClock
 
 A, B, C = (Key("Thing", "n", name) for name in "abc")
 
 
-class Clock:
-    def __init__(self) -> None:
-        self.now = 0.0
-
-    def __call__(self) -> float:
-        return self.now
-
-
 @pytest.fixture
-def clock() -> Clock:
-    return Clock()
+def clock() -> ManualClock[float]:
+    return ManualClock(0.0)
 
 
 def unlimited_workers() -> FairQueue:
@@ -45,7 +38,7 @@ def unlimited_workers() -> FairQueue:
 
 
 @pytest.fixture
-def queue(clock: Clock) -> WorkQueue:
+def queue(clock: ManualClock[float]) -> WorkQueue:
     return WorkQueue(
         Backoff(initial=1.0, maximum=60.0, random=lambda: 1.0),
         unlimited_workers(),
@@ -99,7 +92,7 @@ async def test_key_added_during_processing_is_requeued(queue: WorkQueue) -> None
     assert await take_ready(queue) == [A]
 
 
-async def test_resync_is_ready_after_its_delay(queue: WorkQueue, clock: Clock) -> None:
+async def test_resync_is_ready_after_its_delay(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     await take_ready(queue)
     queue.done(A, requeue_after=300)
@@ -109,7 +102,7 @@ async def test_resync_is_ready_after_its_delay(queue: WorkQueue, clock: Clock) -
     assert await take_ready(queue) == [A]
 
 
-async def test_backoff_grows_until_success(queue: WorkQueue, clock: Clock) -> None:
+async def test_backoff_grows_until_success(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     for delay in (1, 2, 4, 8, 16, 32, 60, 60):
         assert await take_ready(queue) == [A]
@@ -126,7 +119,7 @@ async def test_backoff_grows_until_success(queue: WorkQueue, clock: Clock) -> No
     assert await take_ready(queue) == [A]
 
 
-async def test_delayed_first_retry_starts_later_in_backoff(queue: WorkQueue, clock: Clock) -> None:
+async def test_delayed_first_retry_starts_later_in_backoff(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     for delay in (16, 32, 60):
         assert await take_ready(queue) == [A]
@@ -137,7 +130,7 @@ async def test_delayed_first_retry_starts_later_in_backoff(queue: WorkQueue, clo
     assert await take_ready(queue) == [A]
 
 
-async def test_change_bypasses_and_resets_backoff(queue: WorkQueue, clock: Clock) -> None:
+async def test_change_bypasses_and_resets_backoff(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     for _ in range(5):
         await take_ready(queue)
@@ -150,7 +143,7 @@ async def test_change_bypasses_and_resets_backoff(queue: WorkQueue, clock: Clock
     assert await take_ready(queue) == [A]
 
 
-async def test_earlier_due_time_wins(queue: WorkQueue, clock: Clock) -> None:
+async def test_earlier_due_time_wins(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A, Priority.RESYNC, after=10)
     queue.add(A, Priority.RETRY, after=20)
     queue.add(B, Priority.RESYNC, after=20)
@@ -180,13 +173,13 @@ async def test_waiting_worker_receives_added_and_due_keys() -> None:
     assert (await asyncio.wait_for(queue.get(), 10)).key == C
 
 
-async def not_before_at(queue: WorkQueue, clock: Clock, now: float) -> float:
+async def not_before_at(queue: WorkQueue, clock: ManualClock[float], now: float) -> float:
     """Take the key that is ready at `now` and return the time before which cached observations are too old."""
     clock.now = now
     return (await asyncio.wait_for(queue.get(), 10)).not_before
 
 
-async def test_not_before_is_time_of_latest_event(queue: WorkQueue, clock: Clock) -> None:
+async def test_not_before_is_time_of_latest_event(queue: WorkQueue, clock: ManualClock[float]) -> None:
     clock.now = 1
     queue.add(A, Priority.RESYNC)
     clock.now = 5
@@ -194,7 +187,7 @@ async def test_not_before_is_time_of_latest_event(queue: WorkQueue, clock: Clock
     assert await not_before_at(queue, clock, 9) == 5
 
 
-async def test_not_before_is_at_least_end_of_previous_reconcile(queue: WorkQueue, clock: Clock) -> None:
+async def test_not_before_is_at_least_end_of_previous_reconcile(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     await not_before_at(queue, clock, 1)
     queue.add(A)
@@ -203,14 +196,16 @@ async def test_not_before_is_at_least_end_of_previous_reconcile(queue: WorkQueue
     assert await not_before_at(queue, clock, 9) == 7
 
 
-async def test_resync_accepts_observations_from_later_part_of_interval(queue: WorkQueue, clock: Clock) -> None:
+async def test_resync_accepts_observations_from_later_part_of_interval(
+    queue: WorkQueue, clock: ManualClock[float]
+) -> None:
     queue.add(A)
     await not_before_at(queue, clock, 10)
     queue.done(A, requeue_after=100)
     assert await not_before_at(queue, clock, 130) == 50
 
 
-async def test_not_before_of_retry_is_its_due_time(queue: WorkQueue, clock: Clock) -> None:
+async def test_not_before_of_retry_is_its_due_time(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     await not_before_at(queue, clock, 10)
     queue.done(A)
@@ -218,7 +213,7 @@ async def test_not_before_of_retry_is_its_due_time(queue: WorkQueue, clock: Cloc
     assert await not_before_at(queue, clock, 130) == 110
 
 
-async def test_event_during_resync_delay_uses_event_time(queue: WorkQueue, clock: Clock) -> None:
+async def test_event_during_resync_delay_uses_event_time(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A, Priority.RESYNC, after=100)
     clock.now = 20
     queue.add(A)
@@ -242,7 +237,9 @@ async def park_all(queue: WorkQueue, *keys: Key) -> None:
         queue.park(key, retry_in=60)
 
 
-async def test_one_parked_key_probes_and_others_follow_when_it_proceeds(queue: WorkQueue, clock: Clock) -> None:
+async def test_one_parked_key_probes_and_others_follow_when_it_proceeds(
+    queue: WorkQueue, clock: ManualClock[float]
+) -> None:
     await park_all(queue, A, B, C)
     clock.now = 59
     assert await take_ready(queue) == []
@@ -277,7 +274,9 @@ async def test_key_in_progress_during_release_is_not_parked(queue: WorkQueue) ->
     assert await take_ready(queue) == [A, B]
 
 
-async def test_changed_parked_key_is_processed_without_becoming_probe(queue: WorkQueue, clock: Clock) -> None:
+async def test_changed_parked_key_is_processed_without_becoming_probe(
+    queue: WorkQueue, clock: ManualClock[float]
+) -> None:
     await park_all(queue, A, B)
     queue.add(B)
     assert await take_ready(queue) == [B]
@@ -286,7 +285,7 @@ async def test_changed_parked_key_is_processed_without_becoming_probe(queue: Wor
     assert await take_ready(queue) == [A]
 
 
-async def test_next_key_probes_when_probe_changes_group(clock: Clock) -> None:
+async def test_next_key_probes_when_probe_changes_group(clock: ManualClock[float]) -> None:
     groups = {A: "old", B: "old"}
     queue = WorkQueue(Backoff(initial=1, maximum=1), unlimited_workers(), group=lambda key: groups[key], clock=clock)
     await park_all(queue, A, B)
@@ -312,7 +311,7 @@ async def test_freed_worker_serves_waiting_group() -> None:
     assert (await asyncio.wait_for(waiting, 10)).key == B
 
 
-async def test_queue_age_is_age_of_oldest_ready_key(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_age_is_age_of_oldest_ready_key(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A, Priority.RESYNC)
     queue.add(C, after=100)
     clock.now = 5
@@ -325,7 +324,9 @@ async def test_queue_age_is_age_of_oldest_ready_key(queue: WorkQueue, clock: Clo
 
 
 @pytest.mark.parametrize(("resync", "window"), [(300, 1000 / INITIAL_SYNC_KEYS_PER_SECOND), (4, 4)])
-async def test_initial_resyncs_are_spread_but_urgent_keys_are_not(clock: Clock, resync: int, window: float) -> None:
+async def test_initial_resyncs_are_spread_but_urgent_keys_are_not(
+    clock: ManualClock[float], resync: int, window: float
+) -> None:
     rng = Random(1)  # noqa: S311  # seeded for reproducibility
     queue = WorkQueue(
         Backoff(initial=1, maximum=1, random=rng.random), FairQueue(WorkerLimits(reserved=2000)), clock=clock
@@ -339,14 +340,14 @@ async def test_initial_resyncs_are_spread_but_urgent_keys_are_not(clock: Clock, 
         assert 200 < len(await take_ready(queue)) < 300
 
 
-async def test_keys_listed_one_by_one_are_also_spread(queue: WorkQueue, clock: Clock) -> None:
+async def test_keys_listed_one_by_one_are_also_spread(queue: WorkQueue, clock: ManualClock[float]) -> None:
     for number in range(INITIAL_SYNC_KEYS_PER_SECOND):
         queue.add_paced([(Key("Thing", "n", str(number)), Priority.RESYNC)], timedelta(minutes=5))
     clock.now = 0.499
     assert len(await take_ready(queue)) == INITIAL_SYNC_KEYS_PER_SECOND / 2
 
 
-async def test_queue_is_stalled_when_due_keys_are_not_taken(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_is_stalled_when_due_keys_are_not_taken(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A, after=1000)
     for clock.now in (0, 999, 1000, 1000 + STALLED_QUEUE_SECONDS):
         assert queue.stall_reason() is None
@@ -357,7 +358,7 @@ async def test_queue_is_stalled_when_due_keys_are_not_taken(queue: WorkQueue, cl
     assert queue.stall_reason() is None
 
 
-async def test_queue_is_stalled_when_worker_outlives_cancellation(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_is_stalled_when_worker_outlives_cancellation(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     await take_ready(queue)
     clock.now = STALLED_WORKER_SECONDS + 1
@@ -380,7 +381,7 @@ STEPS = st.lists(
 async def test_key_is_never_processed_concurrently_or_lost(
     steps: list[tuple[str, Key, Priority]],
 ) -> None:
-    clock = Clock()
+    clock = ManualClock(0.0)
     queue = WorkQueue(Backoff(initial=1.0, maximum=60.0), unlimited_workers(), clock=clock)
     working: set[Key] = set()
     pending: set[Key] = set()

@@ -32,7 +32,8 @@ from freehold.snowflake.client.errors import (
 from freehold.snowflake.client.executor import MAX_READ_ATTEMPTS, READ_RETRY_WINDOW_SECONDS, Executor
 from freehold.snowflake.client.session import Session, SessionPool
 from freehold.snowflake.client.settings import ConnectionSettings
-from tests.harness.fakes.snowflake_client import SETTINGS, Clock
+from tests.harness.fakes.clock import ManualClock
+from tests.harness.fakes.snowflake_client import SETTINGS
 
 READ, WRITE = keywords("SHOW ROLES"), keywords("CREATE ROLE R")
 
@@ -54,7 +55,7 @@ class ExecutorHarness:
         opened: Whether a session is already open.
     """
 
-    clock: Clock = field(default_factory=Clock)
+    clock: ManualClock[float] = field(default_factory=lambda: ManualClock(0.0))
     calls: list[str] = field(default_factory=list)
     outcomes: list[SnowflakeError | None] = field(default_factory=list)
     login_error: Callable[[], SnowflakeError] | None = None

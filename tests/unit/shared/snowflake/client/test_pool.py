@@ -13,7 +13,8 @@ from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import CredentialsRefused, Unreachable
 from freehold.snowflake.client.session import Session, SessionPool
 from freehold.snowflake.client.settings import ConnectionSettings
-from tests.harness.fakes.snowflake_client import SETTINGS, Clock, StubConnection
+from tests.harness.fakes.clock import ManualClock
+from tests.harness.fakes.snowflake_client import SETTINGS, StubConnection
 
 ROTATED = replace(SETTINGS, credential=Password("Secret", "two"), as_of=1.0)
 
@@ -46,12 +47,12 @@ def opener() -> Opener:
 
 
 @pytest.fixture
-def clock() -> Clock:
-    return Clock()
+def clock() -> ManualClock[float]:
+    return ManualClock(0.0)
 
 
 @pytest.fixture
-def pool(opener: Opener, clock: Clock) -> SessionPool:
+def pool(opener: Opener, clock: ManualClock[float]) -> SessionPool:
     return SessionPool(opener, capacity=2, idle_seconds=60, clock=clock)
 
 
@@ -176,7 +177,7 @@ async def test_idle_session_is_closed_without_other_activity(opener: Opener) -> 
         await stub(session).closed.wait()
 
 
-async def test_least_recently_used_session_is_evicted(pool: SessionPool, clock: Clock) -> None:
+async def test_least_recently_used_session_is_evicted(pool: SessionPool, clock: ManualClock[float]) -> None:
     oldest = await connection(pool, provider("a"))
     clock.now = 1
     newer = await connection(pool, provider("b"))

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 import re
-from pathlib import Path
 
 import pytest
 
 from freehold.snowflake.provider import login_policy
+from tests.harness.paths import ROOT
 
-VALUES_SCHEMA = Path(__file__).parents[5] / "charts/freehold/values.schema.json"
+VALUES_SCHEMA = ROOT / "charts/freehold/values.schema.json"
 
 
 @pytest.mark.parametrize(

@@ -1,3 +1,5 @@
+"""Times and an identity for the claim tests."""
+
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta

@@ -1,3 +1,5 @@
+"""Fixtures: an in-memory claim store and a handle for one claim."""
+
 from __future__ import annotations
 
 import pytest

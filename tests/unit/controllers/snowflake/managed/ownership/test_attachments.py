@@ -33,9 +33,6 @@ from freehold.snowflake.planner.state import Update as UpdateDecision
 from freehold.snowflake.sql import bindings
 from freehold_controllers.common.claim_handle import ClaimHandle
 from tests.unit.controllers.snowflake.managed.ownership.claim_data import ATTEMPT_WINDOW, EARLY
-from tests.unit.controllers.snowflake.managed.ownership.conftest import claim_handle, store
-
-__all__ = ["claim_handle", "store"]
 
 KIND = NETWORK_POLICY_ATTACHMENT
 BINDING = bindings.attachment("NETWORK POLICY", bindings.object_part("USER", "BOB"))

@@ -35,7 +35,8 @@ from freehold.snowflake.client.errors import (
     TlsFailed,
     Unreachable,
 )
-from tests.harness.fakes.snowflake_client import SETTINGS, Clock
+from tests.harness.fakes.clock import ManualClock
+from tests.harness.fakes.snowflake_client import SETTINGS
 
 
 def outage() -> SnowflakeError:
@@ -46,7 +47,7 @@ def outage() -> SnowflakeError:
 class BreakerHarness:
     """A circuit breaker, its clock and a count of its transitions. Delays have no jitter by default."""
 
-    clock: Clock
+    clock: ManualClock[float]
     breaker: CircuitBreaker
     transitions: int = 0
 
@@ -76,7 +77,7 @@ def build_harness(random: Callable[[], float] = lambda: 0.5) -> BreakerHarness:
     def on_transition() -> None:
         new.transitions += 1
 
-    clock = Clock()
+    clock = ManualClock(0.0)
     new = BreakerHarness(clock, CircuitBreaker(on_transition, clock, random))
     return new
 
@@ -223,7 +224,7 @@ def test_checking_breaker_does_not_use_up_probe(harness: BreakerHarness) -> None
 
 def test_breaker_is_shared_by_roles_and_reset_by_new_credential() -> None:
     caught: list[str] = []
-    breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
+    breakers = CircuitBreakers(clock=ManualClock(0.0), random=lambda: 0.5)
     breakers.add_listener(caught.append)
     old = breakers.get(SETTINGS)
     for _ in range(FAILURE_THRESHOLD):
@@ -242,7 +243,7 @@ def test_breaker_is_shared_by_roles_and_reset_by_new_credential() -> None:
 
 def test_stale_settings_do_not_reopen_breaker_or_notify_listeners() -> None:
     caught: list[str] = []
-    breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
+    breakers = CircuitBreakers(clock=ManualClock(0.0), random=lambda: 0.5)
     breakers.add_listener(caught.append)
     before = replace(SETTINGS, as_of=1.0)
     fixed = replace(before, credential=Password("Secret", "two"), as_of=2.0)

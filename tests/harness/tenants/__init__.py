@@ -1,0 +1,1 @@
+"""Tenant namespaces and their Snowflake accounts, for tests with real controllers."""

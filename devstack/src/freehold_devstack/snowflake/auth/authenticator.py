@@ -6,14 +6,14 @@ from functools import partial
 
 from freehold_devstack.snowflake.auth import login as words
 from freehold_devstack.snowflake.auth.access_token import AccessTokenAuthenticator
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
 from freehold_devstack.snowflake.auth.key_pair import KeyPairAuthenticator
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, check_lock_and_expiry, require_enabled
 from freehold_devstack.snowflake.auth.oauth import ExternalOAuth, OAuthAuthenticator
 from freehold_devstack.snowflake.auth.password import PasswordAuthenticator
 from freehold_devstack.snowflake.auth.policies import LoginPolicy
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.auth.workload_identity import WorkloadIdentityAuthenticator
-from freehold_devstack.snowflake.catalog.context import AccountIdentity
+from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.network_access import allows_address, effective_policy
 from freehold_devstack.snowflake.catalog.sessions import Session
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject

@@ -7,7 +7,7 @@ import uuid
 from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, find_user, require_enabled
-from freehold_devstack.snowflake.catalog.context import AccountIdentity
+from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.sql.errors import LoginError
 

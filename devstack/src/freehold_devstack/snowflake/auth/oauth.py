@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake.auth import jws
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
 from freehold_devstack.snowflake.auth.jws import ExpiredTokenError, InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, find_user, require_enabled
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.sql.errors import LoginError
 

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 
 from freehold_devstack.snowflake.auth import jws
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
 from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, require_enabled
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.sql.errors import UNKNOWN_NUMBER, LoginError
 from freehold_devstack.snowflake.sql.values import Value

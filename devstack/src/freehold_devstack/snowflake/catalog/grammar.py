@@ -1,19 +1,13 @@
-"""Building blocks for an object type's CREATE and ALTER grammar: properties, clauses and actions."""
+"""Building blocks for an object type's CREATE and ALTER grammar: properties and clauses."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal, NoReturn
+from typing import Literal, NoReturn
 
-from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.parameters import ParameterDefinition
-from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser
-from freehold_devstack.snowflake.sql.results import ResultSet
 from freehold_devstack.snowflake.sql.values import Scalar, Value, ValueType
-
-if TYPE_CHECKING:
-    from freehold_devstack.snowflake.catalog.context import Context
 
 
 @dataclass(frozen=True)
@@ -87,25 +81,6 @@ class CustomClause:
     words: str
     parse: Callable[[Parser], PropertyValues]
     defaults: PropertyValues = field(default_factory=dict)
-
-
-AlterHandler = Callable[["Context", CatalogObject], ResultSet | None]
-"""Applies a change to an object. Returning None yields the default success result."""
-
-
-@dataclass(frozen=True)
-class AlterAction:
-    """A type-specific form of ALTER.
-
-    Attributes:
-        words: The keywords after the object name.
-        parse: Parses the input after the keywords.
-        privilege: Required privilege on the object. None if the handler checks privileges itself.
-    """
-
-    words: str
-    parse: Callable[[Parser], AlterHandler]
-    privilege: str | None = OWNERSHIP
 
 
 def unsupported_syntax(feature: str) -> Callable[[Parser], NoReturn]:

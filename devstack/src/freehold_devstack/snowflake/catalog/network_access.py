@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.parameters import effective_value
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_strings
 from freehold_devstack.snowflake.sql import errors

@@ -64,7 +64,7 @@ class SessionStore:
         master_validity: Idle timeout of a master token, in seconds.
     """
 
-    _TOKEN_PREFIX = "ver:1-hint:"
+    _PREFIX = "ver:1-hint:"
 
     def __init__(self, clock: Callable[[], float], *, validity: float = 3600, master_validity: float = 14400) -> None:
         self._clock = clock
@@ -95,7 +95,7 @@ class SessionStore:
         """
         pair = self._by_token.get(token)
         if pair is None:
-            if token.startswith(self._TOKEN_PREFIX):
+            if token.startswith(self._PREFIX):
                 raise errors.session_lost()
             raise LoginError(390104, "User must login again to access the service.")
         now = self._clock()
@@ -153,4 +153,4 @@ class SessionStore:
         return pair.session.active_at + self.master_validity <= now
 
     def _new_token(self, session: Session) -> str:
-        return f"{self._TOKEN_PREFIX}{session.id}-{secrets.token_urlsafe(48)}"
+        return f"{self._PREFIX}{session.id}-{secrets.token_urlsafe(48)}"

@@ -3,8 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime, tzinfo
 
-from freehold_devstack.snowflake.catalog.context import MILLISECONDS_PER_MINUTE, Context
-from freehold_devstack.snowflake.catalog.object_type import Describer, ShowColumn
+from freehold_devstack.snowflake.catalog.model import MILLISECONDS_PER_MINUTE, Context, Describer, ShowColumn
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.sql.values import Scalar

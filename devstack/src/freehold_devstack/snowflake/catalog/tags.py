@@ -4,8 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name

@@ -1,7 +1,7 @@
 """An emulated account: its identity, catalog and authenticator."""
 
 from freehold_devstack.snowflake.auth.authenticator import Authenticator
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 

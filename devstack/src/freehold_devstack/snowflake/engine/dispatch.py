@@ -4,11 +4,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from itertools import pairwise
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, Statement, TypeRegistry
 from freehold_devstack.snowflake.catalog.tags import parse_account_tags
-from freehold_devstack.snowflake.objects.loading.stage_listing import parse_list
+from freehold_devstack.snowflake.objects.loading.stage import parse_list
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, phrases
 from freehold_devstack.snowflake.sql.results import ResultSet

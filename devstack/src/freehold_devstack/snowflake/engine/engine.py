@@ -5,9 +5,9 @@ import logging
 import uuid
 from collections.abc import Callable, Collection, Iterable, Mapping
 
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.effects import format_effects, net_changes
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.sessions import Session
 from freehold_devstack.snowflake.catalog.store import RecordChange
 from freehold_devstack.snowflake.engine.accounts import EmulatedAccount, UnknownNameError

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import Any, Literal
 
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import StatementForm
 from freehold_devstack.snowflake.catalog.store import RecordChange
 from freehold_devstack.snowflake.sql.parser import Name
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, SESSION_PARAMETERS
 from freehold_devstack.snowflake.catalog.sessions import SecondaryRoles, Session
 from freehold_devstack.snowflake.catalog.store import PUBLIC, CatalogObject

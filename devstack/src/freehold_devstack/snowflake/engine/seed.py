@@ -20,7 +20,7 @@ from freehold_devstack.snowflake.auth.password import hash_password
 from freehold_devstack.snowflake.auth.policies import AuthMethod, LoginPolicy, NetworkPolicyEvaluation
 from freehold_devstack.snowflake.auth.workload_identity import PROPERTY as WORKLOAD_IDENTITY
 from freehold_devstack.snowflake.catalog.access import SYSTEM_ROLE_GRANTS, SYSTEM_ROLES
-from freehold_devstack.snowflake.catalog.context import AccountIdentity
+from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, Catalog, CatalogObject, Grant
 from freehold_devstack.snowflake.objects.principals.user import TYPE as USER
 from freehold_devstack.snowflake.sql.parser import name_from_string

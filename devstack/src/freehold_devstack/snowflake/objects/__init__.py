@@ -4,8 +4,7 @@ import importlib
 import pkgutil
 from functools import cache
 
-from freehold_devstack.snowflake.catalog.object_type import ObjectType
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import ObjectType, TypeRegistry
 
 
 @cache

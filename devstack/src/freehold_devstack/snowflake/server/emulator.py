@@ -13,7 +13,7 @@ from aiohttp import web
 
 from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.issuer import ISSUER_PATH, Issuer
-from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.sessions import Session, SessionStore
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.faults import FaultInjector

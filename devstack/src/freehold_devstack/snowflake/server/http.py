@@ -9,8 +9,7 @@ from aiohttp import web
 
 from freehold_devstack.snowflake.auth.login import LoginAttempt
 from freehold_devstack.snowflake.auth.payloads import AbortPayload, LoginPayload, QueryPayload, read_payload
-from freehold_devstack.snowflake.catalog.context import CURRENT_ATTRIBUTES, Context
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import CURRENT_ATTRIBUTES, Context, StatementForm
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS
 from freehold_devstack.snowflake.catalog.sessions import Session, SessionStore, TokenPair
 from freehold_devstack.snowflake.catalog.store import RecordChange

@@ -4,14 +4,18 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterHandler, ObjectProperty, PropertyValues, UnsetForbidden
-from freehold_devstack.snowflake.catalog.object_type import ObjectType, Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, PropertyValues, UnsetForbidden
+from freehold_devstack.snowflake.catalog.model import (
+    AlterHandler,
+    Context,
+    ObjectType,
+    Statement,
+    StatementForm,
+    TypeRegistry,
+)
 from freehold_devstack.snowflake.catalog.parameters import ParameterDefinition
 from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, CatalogObject
 from freehold_devstack.snowflake.catalog.tags import TagValues, parse_tags, set_tags, unset_tags
-from freehold_devstack.snowflake.objects.relations.column_changes import parse_comment_on_column
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser, format_name
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet
@@ -147,8 +151,8 @@ def parse_comment(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse `COMMENT [IF EXISTS] ON <kind> <name> IS '<text>'`."""
     if_exists = parser.accept("IF", "EXISTS")
     parser.expect("ON")
-    if parser.accept("COLUMN"):
-        return parse_comment_on_column(parser, if_exists=if_exists)
+    if parse_extra := parser.accept_any(types.extra_comments):
+        return parse_extra(parser, if_exists)
     object_type = parse_type(parser, types)
     target = parse_target(parser, object_type, types)
     parser.expect("IS")

@@ -7,7 +7,7 @@ import json
 from dataclasses import replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.context import BUNDLES, Context
+from freehold_devstack.snowflake.catalog.model import BUNDLES, Context
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
 from freehold_devstack.snowflake.sql.results import Cell

@@ -1,16 +1,12 @@
 """CREATE for all object types, driven by their declarations."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Literal as OneOf
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause
-from freehold_devstack.snowflake.catalog.object_type import ObjectType, Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, ObjectType, Statement, StatementForm, TypeRegistry
 from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
 from freehold_devstack.snowflake.catalog.tags import TagValues, parse_tags, set_tags
 from freehold_devstack.snowflake.sql import errors

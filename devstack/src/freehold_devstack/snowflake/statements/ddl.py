@@ -8,10 +8,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Literal as OneOf
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, Setting
-from freehold_devstack.snowflake.catalog.object_type import ObjectType
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, ObjectType, TypeRegistry
 from freehold_devstack.snowflake.catalog.parameters import ParameterDefinition
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors

@@ -3,9 +3,14 @@
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Describer, ObjectType, Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import (
+    Context,
+    Describer,
+    ObjectType,
+    Statement,
+    StatementForm,
+    TypeRegistry,
+)
 from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name

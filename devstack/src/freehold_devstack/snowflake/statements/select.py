@@ -3,8 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import parse_expression
 from freehold_devstack.snowflake.sql.conversions import convert, format_json, parse_json, result_column

@@ -3,11 +3,16 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from freehold_devstack.snowflake.catalog.context import CURRENT_ATTRIBUTES, Context
+from freehold_devstack.snowflake.catalog.model import (
+    CURRENT_ATTRIBUTES,
+    Context,
+    ObjectType,
+    Statement,
+    StatementForm,
+    TypeRegistry,
+)
 from freehold_devstack.snowflake.catalog.network_access import NETWORK_POLICY_PARAMETER as NETWORK_POLICY
 from freehold_devstack.snowflake.catalog.network_access import check_activation
-from freehold_devstack.snowflake.catalog.object_type import ObjectType, Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, SESSION_PARAMETERS
 from freehold_devstack.snowflake.catalog.sessions import SecondaryRoles
 from freehold_devstack.snowflake.catalog.store import CatalogObject
@@ -16,7 +21,7 @@ from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet
 from freehold_devstack.snowflake.sql.values import Scalar
-from freehold_devstack.snowflake.statements import attachments
+from freehold_devstack.snowflake.statements import policy_attachments
 from freehold_devstack.snowflake.statements.ddl import (
     parse_assignments,
     parse_name,
@@ -212,9 +217,9 @@ class AttachPolicy:
 
     def execute(self, context: Context) -> ResultSet:
         if self.policy:
-            attachments.attach(context, context.catalog.account, self.kind, self.policy)
+            policy_attachments.attach(context, context.catalog.account, self.kind, self.policy)
         else:
-            attachments.detach(context, context.catalog.account, self.kind)
+            policy_attachments.detach(context, context.catalog.account, self.kind)
         return DONE
 
 
@@ -235,7 +240,7 @@ def _parse_account_attachment(parser: Parser) -> Statement | None:
         return SetResourceMonitor(parser.identifier())
     if parser.accept("UNSET", "RESOURCE_MONITOR"):
         return SetResourceMonitor(None)
-    for kind in attachments.POLICY_KINDS:
+    for kind in policy_attachments.POLICY_KINDS:
         if parser.accept_phrase(f"SET {kind}"):
             policy = parser.name(parts=3)
             parser.accept("FORCE")

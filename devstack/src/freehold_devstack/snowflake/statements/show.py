@@ -4,15 +4,16 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from freehold_devstack.snowflake.catalog.context import CURRENT_ATTRIBUTES, Context
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
+    CURRENT_ATTRIBUTES,
+    Context,
     ObjectType,
     ShowColumn,
     ShowGrammar,
     Statement,
     StatementForm,
+    TypeRegistry,
 )
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, SESSION_PARAMETERS, EffectiveValue
 from freehold_devstack.snowflake.catalog.show_columns import (
     COMMENT,
@@ -27,7 +28,6 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     tabulate,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.relations.data_metrics import schedule_row
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import KeywordTable, Parser, phrases
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
@@ -260,8 +260,8 @@ class ShowParameters:
             # A missing table is reported below, with the error that SHOW uses.
             with suppress(errors.SqlError):
                 relation = context.resolve_relation(self.scope.name, "SHOW", "TABLE")
-                if relation.kind == "VIEW":
-                    return [schedule_row(relation)]
+                if rows := context.types[relation.kind].table_parameters:
+                    return rows(relation)
         if self.scope.kind == "SESSION":
             values = {name: context.session_parameter(name) for name in SESSION_PARAMETERS}
         else:

@@ -7,8 +7,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text

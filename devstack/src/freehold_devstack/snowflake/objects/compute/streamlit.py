@@ -6,19 +6,19 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import (
     UNSET_FORBIDDEN,
-    AlterAction,
-    AlterHandler,
     CustomClause,
     ObjectProperty,
     PropertyValues,
     unsupported_syntax,
 )
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    AlterAction,
+    AlterHandler,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -35,7 +35,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
-from freehold_devstack.snowflake.objects.loading._stage_properties import is_external
+from freehold_devstack.snowflake.objects.loading.stage import is_external
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import (

@@ -1,20 +1,23 @@
 """WAREHOUSE: https://docs.snowflake.com/en/sql-reference/sql/create-warehouse and related pages."""
 
-from collections.abc import Callable
+import uuid
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import (
     UNSET_FORBIDDEN,
-    AlterAction,
     Clause,
     CustomClause,
     ObjectProperty,
     PropertyValues,
     unsupported_syntax,
 )
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    AlterAction,
+    AlterHandler,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -28,39 +31,9 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     OWNER_ROLE_TYPE,
     property_getter,
 )
-from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.compute._warehouse_rules import normalize_warehouse
-from freehold_devstack.snowflake.objects.compute._warehouse_states import (
-    abort_all_queries,
-    resume,
-    set_adaptive_state,
-    state_of,
-    suspend,
-)
-from freehold_devstack.snowflake.objects.compute._warehouse_tables import (
-    attach_tables,
-    format_attached_tables,
-    parse_tables,
-)
-from freehold_devstack.snowflake.objects.compute._warehouse_types import (
-    ACCELERATION,
-    ACTIVE_STATES,
-    ADAPTIVE,
-    CONSTRAINT_SIZES,
-    DEFAULT_PERFORMANCE_LEVEL,
-    DEFAULT_THROUGHPUT_MULTIPLIER,
-    GENERATIONS,
-    INTERACTIVE,
-    MANAGE_ATTACHED_TABLES,
-    MULTI_CLUSTER,
-    PERFORMANCE_LEVEL,
-    SNOWPARK,
-    STANDARD,
-    TABLES,
-    THROUGHPUT_MULTIPLIER,
-    TIMEOUT,
-)
-from freehold_devstack.snowflake.sql.parser import Parser
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings, as_tuple
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, number, text, timestamp
 from freehold_devstack.snowflake.sql.tokens import TokenKind
 from freehold_devstack.snowflake.sql.values import (
@@ -72,9 +45,342 @@ from freehold_devstack.snowflake.sql.values import (
     ObjectReference,
     Scalar,
     Text,
+    Value,
     choice,
 )
+from freehold_devstack.snowflake.statements.ddl import parse_names
 from freehold_devstack.snowflake.statements.session import make_current
+
+STANDARD, SNOWPARK, ADAPTIVE, INTERACTIVE = "STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"
+
+ADAPTIVE_STATES = ("ENABLED", "DISABLED")
+ACTIVE_STATES = ("STARTED", "ENABLED")
+"""States in which a warehouse accepts statements."""
+
+GENERATIONS = ("STANDARD_GEN_1", "STANDARD_GEN_2")
+TIMEOUT = "STATEMENT_TIMEOUT_IN_SECONDS"
+
+MANAGE_ATTACHED_TABLES = "MANAGE ATTACHED TABLES"
+
+MULTI_CLUSTER = "MULTI_CLUSTER_WAREHOUSES"
+ACCELERATION = "QUERY_ACCELERATION"
+
+_NON_ADAPTIVE_SETTINGS = ("WAREHOUSE_SIZE", "MAX_CLUSTER_COUNT", "MIN_CLUSTER_COUNT", "AUTO_SUSPEND", "AUTO_RESUME")
+TABLES = "TABLES"
+_STANDARD_ONLY = ("SCALING_POLICY", "ENABLE_QUERY_ACCELERATION", "QUERY_ACCELERATION_MAX_SCALE_FACTOR")
+_ADAPTIVE_ONLY = ("MAX_QUERY_PERFORMANCE_LEVEL", "QUERY_THROUGHPUT_MULTIPLIER")
+_INTERACTIVE_ONLY = ("FALLBACK_WAREHOUSE", TABLES)
+
+UNSUPPORTED_SETTINGS: Mapping[str, frozenset[str]] = {
+    STANDARD: frozenset({"RESOURCE_CONSTRAINT", *_ADAPTIVE_ONLY, *_INTERACTIVE_ONLY}),
+    SNOWPARK: frozenset({"GENERATION", "ENABLE_QUERY_ACCELERATION", *_ADAPTIVE_ONLY, *_INTERACTIVE_ONLY}),
+    ADAPTIVE: frozenset(
+        {*_NON_ADAPTIVE_SETTINGS, *_STANDARD_ONLY, "INITIALLY_SUSPENDED", "RESOURCE_CONSTRAINT", "GENERATION"}
+        | {"MAX_CONCURRENCY_LEVEL", *_INTERACTIVE_ONLY}
+    ),
+    INTERACTIVE: frozenset({*_STANDARD_ONLY, "RESOURCE_CONSTRAINT", "GENERATION", *_ADAPTIVE_ONLY}),
+}
+"""Settings that each warehouse type does not support."""
+
+CONSTRAINT_SIZES: Mapping[str, tuple[str, str]] = {
+    "MEMORY_1X": ("X-Small", "4X-Large"),
+    "MEMORY_1X_x86": ("X-Small", "4X-Large"),
+    "MEMORY_16X": ("Medium", "6X-Large"),
+    "MEMORY_16X_x86": ("Medium", "4X-Large"),
+    "MEMORY_64X": ("Large", "4X-Large"),
+    "MEMORY_64X_x86": ("Large", "4X-Large"),
+}
+"""Minimum and maximum size for each resource constraint."""
+
+MAX_CLUSTERS: Mapping[str, int] = {
+    **dict.fromkeys(("X-Small", "Small", "Medium"), 300),
+    "Large": 160,
+    "X-Large": 80,
+    "2X-Large": 40,
+    "3X-Large": 20,
+    **dict.fromkeys(("4X-Large", "5X-Large", "6X-Large"), 10),
+}
+"""Maximum cluster count by size: https://docs.snowflake.com/en/user-guide/warehouses-multicluster"""
+
+# https://docs.snowflake.com/en/sql-reference/sql/create-interactive-warehouse
+INTERACTIVE_MAX_CLUSTERS = 10
+INTERACTIVE_MIN_AUTO_SUSPEND_SECONDS = 86_400
+INTERACTIVE_MAX_TIMEOUT_SECONDS = 5
+INTERACTIVE_DEFAULTS: Mapping[str, Scalar] = {"AUTO_SUSPEND": None, "AUTO_RESUME": False}
+
+# https://docs.snowflake.com/en/user-guide/warehouses-adaptive
+PERFORMANCE_LEVEL, THROUGHPUT_MULTIPLIER = "MAX_QUERY_PERFORMANCE_LEVEL", "QUERY_THROUGHPUT_MULTIPLIER"
+DEFAULT_PERFORMANCE_LEVEL, DEFAULT_THROUGHPUT_MULTIPLIER = "X-Large", 2
+AUTO_ACCELERATION_SCALE_FACTOR = 2
+"""Scale factor used when Snowflake enables query acceleration automatically."""
+
+STANDARD_DEFAULTS: Mapping[str, Scalar] = {
+    "MAX_CLUSTER_COUNT": 1,
+    "MIN_CLUSTER_COUNT": 1,
+    "SCALING_POLICY": "STANDARD",
+    "AUTO_SUSPEND": 600,
+    "AUTO_RESUME": True,
+    "ENABLE_QUERY_ACCELERATION": False,
+    "QUERY_ACCELERATION_MAX_SCALE_FACTOR": 8,
+}
+"""Defaults restored when an adaptive warehouse becomes a standard one."""
+
+UNSUPPORTED_VALUES: Mapping[str, Scalar] = {
+    "AUTO_SUSPEND": None,
+    "AUTO_RESUME": None,
+    "QUERY_ACCELERATION_MAX_SCALE_FACTOR": 8,
+    "WAREHOUSE_SIZE": None,
+    "MAX_CLUSTER_COUNT": None,
+    "MIN_CLUSTER_COUNT": None,
+    "SCALING_POLICY": None,
+    "ENABLE_QUERY_ACCELERATION": False,
+    "RESOURCE_CONSTRAINT": None,
+    "GENERATION": None,
+    "MAX_QUERY_PERFORMANCE_LEVEL": None,
+    "QUERY_THROUGHPUT_MULTIPLIER": None,
+}
+"""Value of each property on a warehouse type that does not support it."""
+
+
+def require_type(warehouse: CatalogObject, kind: str, clause: str) -> None:
+    """Raise 999999 if the clause is used on a warehouse of another type."""
+    if warehouse.properties["WAREHOUSE_TYPE"] != kind:
+        raise errors.unnumbered(f"{clause} applies to {kind.lower()} warehouses only.")
+
+
+def with_state(context: Context, properties: dict[str, Value]) -> dict[str, Value]:
+    """Add the server-managed properties and remove those that apply to one statement only."""
+    suspended = properties.pop("INITIALLY_SUSPENDED", False)
+    properties.pop("WAIT_FOR_COMPLETION", None)
+    if "UUID" not in properties:
+        properties["UUID"] = str(uuid.uuid4())
+        properties["STATE"] = "SUSPENDED" if suspended else "STARTED"
+        properties["RESUMED_ON"] = context.now
+    # An adaptive warehouse is ENABLED or DISABLED instead of STARTED or SUSPENDED.
+    if (properties["WAREHOUSE_TYPE"] == ADAPTIVE) != (properties["STATE"] in ADAPTIVE_STATES):
+        properties["STATE"] = "ENABLED" if properties["WAREHOUSE_TYPE"] == ADAPTIVE else "STARTED"
+        properties["RESUMED_ON"] = context.now
+    properties["UPDATED_ON"] = context.now
+    return properties
+
+
+def state_of(context: Context, warehouse: CatalogObject) -> str:
+    """Return the current state. Emulated warehouses are always idle, so AUTO_SUSPEND counts from the last resume."""
+    state, auto_suspend = str(warehouse.properties["STATE"]), warehouse.properties["AUTO_SUSPEND"]
+    started = warehouse.properties["RESUMED_ON"]
+    if state == "STARTED" and isinstance(auto_suspend, int) and isinstance(started, int) and auto_suspend:
+        return "SUSPENDED" if context.now > started + auto_suspend * 1000 else state
+    return state
+
+
+def _set_state(context: Context, warehouse: CatalogObject, state: str) -> None:
+    changed: dict[str, Scalar] = {"STATE": state, "UPDATED_ON": context.now}
+    if state == "STARTED":
+        changed["RESUMED_ON"] = context.now
+    context.catalog.update(warehouse, replace(warehouse, properties={**warehouse.properties, **changed}))
+
+
+def _reject_adaptive(warehouse: CatalogObject) -> None:
+    if warehouse.properties["WAREHOUSE_TYPE"] == ADAPTIVE:
+        raise errors.unnumbered("Adaptive warehouses are enabled and disabled instead of resumed and suspended.")
+
+
+def suspend(_parser: Parser) -> AlterHandler:
+    """Parse SUSPEND. The action raises 090064 if the warehouse is already suspended."""
+
+    def act(context: Context, warehouse: CatalogObject) -> None:
+        _reject_adaptive(warehouse)
+        if state_of(context, warehouse) == "SUSPENDED":
+            raise errors.warehouse_state(warehouse.name, "suspended")
+        _set_state(context, warehouse, "SUSPENDED")
+
+    return act
+
+
+def resume(parser: Parser) -> AlterHandler:
+    """Parse RESUME [IF SUSPENDED]. Without IF SUSPENDED, the action raises 090063 for a started warehouse."""
+    if_suspended = parser.accept("IF", "SUSPENDED")
+
+    def act(context: Context, warehouse: CatalogObject) -> None:
+        _reject_adaptive(warehouse)
+        if state_of(context, warehouse) == "SUSPENDED":
+            _set_state(context, warehouse, "STARTED")
+        elif not if_suspended:
+            raise errors.warehouse_state(warehouse.name, "resumed")
+
+    return act
+
+
+def abort_all_queries(_parser: Parser) -> AlterHandler:
+    """Parse ABORT ALL QUERIES, which aborts the queries running in the warehouse."""
+    return lambda context, warehouse: context.aborted.add(warehouse.id)
+
+
+def set_adaptive_state(state: str, _parser: Parser) -> AlterHandler:
+    """Parse ENABLE or DISABLE, which puts an adaptive warehouse in `state`."""
+
+    def act(context: Context, warehouse: CatalogObject) -> None:
+        require_type(warehouse, ADAPTIVE, "ENABLE | DISABLE")
+        _set_state(context, warehouse, state)
+
+    return act
+
+
+_MAX_TABLES = 100
+
+
+def check_tables(context: Context, tables: Value, verb: str) -> None:
+    """Reject too many tables, and any table that is not a seeded interactive table."""
+    names = list(map(as_strings, as_tuple(tables)))
+    if len(names) > _MAX_TABLES:
+        raise errors.unnumbered(f"At most {_MAX_TABLES} tables can be attached to a warehouse.")
+    for name in (each for each in names if ("INTERACTIVE TABLE", each) not in context.identity.provided):
+        table = context.resolve_reference("TABLE", name, verb)
+        raise errors.unnumbered(f"Table '{context.format_path(table)}' is not an interactive table.")
+
+
+def parse_tables(parser: Parser) -> PropertyValues:
+    """Parse `(<table> [, …])`."""
+    parser.expect("(")
+    tables = tuple(parse_names(parser))
+    parser.expect(")")
+    return {TABLES: tables}
+
+
+def attach_tables(parser: Parser, *, adding: bool) -> AlterHandler:
+    """Parse the rest of ADD TABLES or DROP TABLES."""
+    tables = parse_tables(parser)[TABLES]
+
+    def act(context: Context, warehouse: CatalogObject) -> None:
+        require_type(warehouse, INTERACTIVE, "{ ADD | DROP } TABLES")
+        check_tables(context, tables, "ALTER")
+        requested, current = set(map(as_strings, as_tuple(tables))), _attached_tables(warehouse)
+        updated = tuple(sorted(current | requested if adding else current - requested))
+        check_tables(context, updated, "ALTER")
+        context.catalog.update(warehouse, replace(warehouse, properties={**warehouse.properties, TABLES: updated}))
+
+    return act
+
+
+def format_attached_tables(_context: Context, warehouse: CatalogObject) -> str | None:
+    """Return the `tables` column of SHOW WAREHOUSES."""
+    return ",".join(sorted(map(format_name, _attached_tables(warehouse)))) or None
+
+
+def _attached_tables(warehouse: CatalogObject) -> set[Name]:
+    return set(map(as_strings, as_tuple(warehouse.properties.get(TABLES, ()))))
+
+
+def normalize_warehouse(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    """Apply the defaults of the warehouse's type and reject invalid combinations."""
+    properties = dict(draft.properties)
+    kind = str(properties["WAREHOUSE_TYPE"])
+    old = context.catalog.get(draft.id)
+    if old is not None:
+        _check_conversion(old, kind)
+        properties["STATE"] = state_of(context, old)
+    if kind == ADAPTIVE and not context.has_feature(ADAPTIVE):
+        raise errors.unsupported("ADAPTIVE WAREHOUSE")
+    if "WAIT_FOR_COMPLETION" in given and "WAREHOUSE_SIZE" not in given:
+        raise errors.unnumbered("WAIT_FOR_COMPLETION can only be given together with WAREHOUSE_SIZE.")
+    if str(properties["RESOURCE_CONSTRAINT"]) in GENERATIONS:
+        raise errors.generation_as_constraint(str(properties["RESOURCE_CONSTRAINT"]))
+    for name in sorted(given & UNSUPPORTED_SETTINGS[kind]):
+        raise errors.invalid_combination(("WAREHOUSE_TYPE", kind), (name, {**properties, **draft.parameters}.get(name)))
+    check_tables(context, properties.get(TABLES, ()), "CREATE")
+    properties = _apply_defaults(context, kind, properties, old, given)
+    _check_combinations(kind, properties)
+    return replace(draft, properties=with_state(context, properties), parameters=_cap_timeout(kind, draft.parameters))
+
+
+def _check_conversion(old: CatalogObject, kind: str) -> None:
+    """Reject unsupported changes of the warehouse type."""
+    pair = {str(old.properties["WAREHOUSE_TYPE"]), kind}
+    too_large = old.properties["WAREHOUSE_SIZE"] in SIZE_ORDER[-2:] and pair == {STANDARD, ADAPTIVE}
+    if len(pair) > 1 and (INTERACTIVE in pair or pair == {SNOWPARK, ADAPTIVE} or too_large):
+        raise errors.invalid_property_value(kind, "WAREHOUSE_TYPE")
+
+
+def _apply_defaults(
+    context: Context, kind: str, properties: dict[str, Value], old: CatalogObject | None, given: frozenset[str]
+) -> dict[str, Value]:
+    """Return the properties with the type's defaults filled in."""
+    before = dict(properties)
+    properties |= {
+        name: None if kind == ADAPTIVE else UNSUPPORTED_VALUES[name]
+        for name in UNSUPPORTED_SETTINGS[kind] & UNSUPPORTED_VALUES.keys()
+    }
+    if kind == ADAPTIVE:
+        return properties | _adaptive_properties(properties, before if old is not None else {})
+    if old is not None and old.properties["WAREHOUSE_TYPE"] == ADAPTIVE:
+        properties |= {name: value for name, value in STANDARD_DEFAULTS.items() if name not in given}
+    if kind == INTERACTIVE:
+        if old is None:
+            properties |= {name: value for name, value in INTERACTIVE_DEFAULTS.items() if name not in given}
+        auto_suspend = properties["AUTO_SUSPEND"] or None  # 0 and NULL both mean never
+        # Lower values are silently raised to the minimum.
+        properties["AUTO_SUSPEND"] = (
+            max(auto_suspend, INTERACTIVE_MIN_AUTO_SUSPEND_SECONDS) if isinstance(auto_suspend, int) else None
+        )
+    if kind == SNOWPARK and properties["RESOURCE_CONSTRAINT"] is None:
+        properties["RESOURCE_CONSTRAINT"] = "MEMORY_16X"
+    if properties["WAREHOUSE_SIZE"] is None:
+        properties["WAREHOUSE_SIZE"] = "Medium" if kind == SNOWPARK else "X-Small"
+    if kind == STANDARD and properties["GENERATION"] is None:
+        properties["GENERATION"] = "1"
+    if old is None and kind == STANDARD and context.has_feature(ACCELERATION):
+        properties |= _acceleration_defaults(properties, given)
+    return properties
+
+
+def _adaptive_properties(properties: Mapping[str, Value], before: Mapping[str, Value]) -> dict[str, Value]:
+    """Return an adaptive warehouse's level and multiplier, by default derived from its earlier size and clusters."""
+    size, clusters = before.get("WAREHOUSE_SIZE"), before.get("MAX_CLUSTER_COUNT")
+    level = properties[PERFORMANCE_LEVEL] or size or DEFAULT_PERFORMANCE_LEVEL
+    derived = (
+        max(clusters, DEFAULT_THROUGHPUT_MULTIPLIER) if isinstance(clusters, int) else DEFAULT_THROUGHPUT_MULTIPLIER
+    )
+    multiplier = derived if properties[THROUGHPUT_MULTIPLIER] is None else properties[THROUGHPUT_MULTIPLIER]
+    if multiplier == 1:
+        raise errors.invalid_property_value("1", THROUGHPUT_MULTIPLIER)
+    return {PERFORMANCE_LEVEL: level, THROUGHPUT_MULTIPLIER: multiplier}
+
+
+def _acceleration_defaults(properties: Mapping[str, Value], given: frozenset[str]) -> dict[str, Value]:
+    """Enable query acceleration by default for new multi-cluster or generation 2 warehouses, as Snowflake does."""
+    eligible = properties["MAX_CLUSTER_COUNT"] != 1 or properties["GENERATION"] == "2"
+    if not eligible or "ENABLE_QUERY_ACCELERATION" in given:
+        return {}
+    factor = "QUERY_ACCELERATION_MAX_SCALE_FACTOR"
+    return {
+        "ENABLE_QUERY_ACCELERATION": True,
+        factor: properties[factor] if factor in given else AUTO_ACCELERATION_SCALE_FACTOR,
+    }
+
+
+def _cap_timeout(kind: str, parameters: Mapping[str, Scalar]) -> Mapping[str, Scalar]:
+    """Return the parameters with the statement timeout capped for an interactive warehouse."""
+    limit = parameters.get(TIMEOUT)
+    if kind != INTERACTIVE or not isinstance(limit, int):
+        return parameters
+    return {**parameters, TIMEOUT: min(limit or INTERACTIVE_MAX_TIMEOUT_SECONDS, INTERACTIVE_MAX_TIMEOUT_SECONDS)}
+
+
+def _check_combinations(kind: str, properties: Mapping[str, Value]) -> None:
+    size, constraint = properties["WAREHOUSE_SIZE"], properties["RESOURCE_CONSTRAINT"]
+    low, high = properties["MIN_CLUSTER_COUNT"], properties["MAX_CLUSTER_COUNT"]
+    if isinstance(low, int) and isinstance(high, int):
+        if low > high:
+            raise errors.invalid_combination(("MAX_CLUSTER_COUNT", high), ("MIN_CLUSTER_COUNT", low))
+        if high > (INTERACTIVE_MAX_CLUSTERS if kind == INTERACTIVE else MAX_CLUSTERS[str(size)]):
+            raise errors.invalid_combination(("MAX_CLUSTER_COUNT", high), ("WAREHOUSE_SIZE", size))
+    if size in SIZE_ORDER[-2:] and (properties["GENERATION"] == "2" or kind == INTERACTIVE):
+        limiting = "WAREHOUSE_TYPE" if kind == INTERACTIVE else "GENERATION"
+        raise errors.invalid_combination((limiting, properties[limiting]), ("WAREHOUSE_SIZE", size))
+    if kind == SNOWPARK and size is not None:
+        smallest, largest = (SIZE_ORDER.index(bound) for bound in CONSTRAINT_SIZES[str(constraint)])
+        if not smallest <= SIZE_ORDER.index(str(size)) <= largest:
+            raise errors.invalid_combination(("RESOURCE_CONSTRAINT", constraint), ("WAREHOUSE_SIZE", size))
 
 
 def _parse_with(parser: Parser) -> PropertyValues:

@@ -3,23 +3,23 @@
 from dataclasses import replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import Clause, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.network_access import check_rules_unused
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
     ShowGrammar,
 )
+from freehold_devstack.snowflake.catalog.network_access import check_rules_unused
 from freehold_devstack.snowflake.catalog.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.catalog.show_columns import COMMENT, CREATED_ON, NAME, OWNER, OWNER_ROLE_TYPE
 from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
-from freehold_devstack.snowflake.objects.databases import _failover, _replication, _shared_databases
-from freehold_devstack.snowflake.objects.databases._replication import FAILOVER, PRIMARY, REPLICATION, is_replica
-from freehold_devstack.snowflake.objects.governance._policies import check_unused_outside
+from freehold_devstack.snowflake.objects.databases import replication, shared_database
+from freehold_devstack.snowflake.objects.databases.replication import FAILOVER, PRIMARY, REPLICATION, is_replica
+from freehold_devstack.snowflake.objects.governance.policies import check_unused_outside
 from freehold_devstack.snowflake.objects.relations.constraints import referencing_keys
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, phrases
@@ -89,14 +89,14 @@ def _describe(context: Context, database: CatalogObject) -> ResultSet:
 def _parse_source(parser: Parser) -> PropertyValues:
     """Parse an optional FROM SHARE, FROM LISTING or AS REPLICA OF clause."""
     if parser.accept("FROM", "SHARE"):
-        return {ORIGIN: _shared_databases.parse_share(parser)}
+        return {ORIGIN: shared_database.parse_share(parser)}
     if parser.accept("AS", "REPLICA", "OF"):
         return {PRIMARY: parser.full_name(parts=3)}
     if parser.accept("FROM", "LISTING"):
         listing = parser.string()
         if not parser.at_end():
             raise parser.unexpected()
-        return {_shared_databases.LISTING: listing}
+        return {shared_database.LISTING: listing}
     if parser.at("FROM", "BACKUP"):
         raise errors.unsupported("CREATE DATABASE FROM BACKUP")
     return {}
@@ -104,18 +104,18 @@ def _parse_source(parser: Parser) -> PropertyValues:
 
 def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     if context.catalog.get(draft.id) is not None:
-        _shared_databases.check_alterable(draft, given)
+        shared_database.check_alterable(draft, given)
         return check_retention(context, draft, given)
     if "CLONE" in given:
         # A clone does not inherit replication or failover settings.
         properties = {name: value for name, value in draft.properties.items() if name not in {REPLICATION, FAILOVER}}
         draft = replace(draft, properties=properties)
     draft = check_retention(context, draft, given)
-    if _shared_databases.LISTING in given:
-        return _shared_databases.from_listing(context, draft)
+    if shared_database.LISTING in given:
+        return shared_database.from_listing(context, draft)
     if ORIGIN in given:
-        _shared_databases.check_import(context, draft)
-    return _replication.link_replica(context, draft) if PRIMARY in given else draft
+        shared_database.check_import(context, draft)
+    return replication.link_replica(context, draft) if PRIMARY in given else draft
 
 
 def _is_local(database: CatalogObject) -> bool:
@@ -123,8 +123,8 @@ def _is_local(database: CatalogObject) -> bool:
 
 
 def _check_writable(context: Context, database: CatalogObject) -> None:
-    _shared_databases.check_writable(context, database)
-    _replication.check_writable(database)
+    shared_database.check_writable(context, database)
+    replication.check_writable(database)
 
 
 def _check_create_or_alter(_context: Context, database: CatalogObject) -> None:
@@ -133,7 +133,7 @@ def _check_create_or_alter(_context: Context, database: CatalogObject) -> None:
 
 
 def _before_drop(context: Context, database: CatalogObject) -> None:
-    _replication.check_no_replicas(context, database)
+    replication.check_no_replicas(context, database)
     check_unused(context, database)
 
 
@@ -153,7 +153,7 @@ _COLUMNS = (
     NAME,
     ShowColumn(text("is_default"), lambda *_: "N"),
     ShowColumn(text("is_current"), lambda context, obj: "Y" if context.is_current(obj) else "N"),
-    ShowColumn(text("origin"), _shared_databases.origin),
+    ShowColumn(text("origin"), shared_database.origin),
     OWNER,
     COMMENT,
     ShowColumn(text("options"), lambda _, obj: "TRANSIENT" if obj.properties["TRANSIENT"] else ""),
@@ -187,9 +187,9 @@ TYPE = ObjectType(
         describe="MONITOR",
         visible_with=("MONITOR USAGE",),
     ),
-    actions=(*_replication.ACTIONS, _failover.PROMOTION),
+    actions=(*replication.ACTIONS, replication.PROMOTION),
     show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, history=True, starts_with=True, limit=True, privileges=True),
-    extra_shows=(("REPLICATION DATABASES", _replication.parse_show),),
+    extra_shows=(("REPLICATION DATABASES", replication.parse_show),),
     describe=_describe,
     or_alter=True,
     restorable=True,

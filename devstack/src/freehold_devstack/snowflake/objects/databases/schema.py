@@ -3,17 +3,13 @@
 from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
+from freehold_devstack.snowflake.catalog.grammar import Clause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.catalog.model import (
+    AccessRules,
     AlterAction,
     AlterHandler,
-    Clause,
-    ObjectProperty,
-    PropertyValues,
-)
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,

@@ -5,22 +5,24 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Literal
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, ObjectProperty
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
+from freehold_devstack.snowflake.catalog.model import (
+    AlterAction,
+    AlterHandler,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowGrammar,
     Statement,
     StatementForm,
+    TypeRegistry,
 )
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_strings
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text
-from freehold_devstack.snowflake.statements.grants import records
+from freehold_devstack.snowflake.statements.grants import privileges
 from freehold_devstack.snowflake.statements.grants.privileges import REFERENCE_USAGE
 from freehold_devstack.snowflake.statements.grants.shares import ORIGIN, shared_database
 from freehold_devstack.snowflake.statements.listing import ShowFilters, parse_filters
@@ -263,6 +265,6 @@ TYPE = ObjectType(
     extra_shows=(("SHARES", _parse_show),),
     lifecycle=LifecycleHooks(
         normalize=_normalize,
-        before_drop=records.revoke_all,
+        before_drop=privileges.revoke_all,
     ),
 )

@@ -1,10 +1,10 @@
 """MASKING POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy and related pages."""
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import UNSET_FORBIDDEN, ObjectProperty
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.governance import _policy_references
-from freehold_devstack.snowflake.objects.governance._policies import (
+from freehold_devstack.snowflake.objects.governance import policy_references
+from freehold_devstack.snowflake.objects.governance.policies import (
     RETURNS,
     check_unused,
     normalize_policy,
@@ -34,7 +34,7 @@ def _options(_context: Context, policy: CatalogObject) -> Scalar:
     return '{"EXEMPT_OTHER_POLICIES": "TRUE"}' if policy.properties[_EXEMPT] else ""
 
 
-register(_policy_references.FUNCTION)
+register(policy_references.FUNCTION)
 
 TYPE = policy_type(
     "MASKING POLICY",

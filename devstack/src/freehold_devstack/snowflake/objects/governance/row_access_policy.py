@@ -1,8 +1,8 @@
 """ROW ACCESS POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy and related pages."""
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.governance._policies import RETURNS, normalize_policy, policy_type
+from freehold_devstack.snowflake.objects.governance.policies import RETURNS, normalize_policy, policy_type
 from freehold_devstack.snowflake.sql import errors
 
 

@@ -5,17 +5,12 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
+from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, PropertyValues, unsupported_syntax
+from freehold_devstack.snowflake.catalog.model import (
+    AccessRules,
     AlterAction,
     AlterHandler,
-    CustomClause,
-    ObjectProperty,
-    PropertyValues,
-    unsupported_syntax,
-)
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -40,8 +35,8 @@ from freehold_devstack.snowflake.catalog.tags import (
     check_value,
     tag_policy_ids,
 )
-from freehold_devstack.snowflake.objects.governance import _tag_references
-from freehold_devstack.snowflake.objects.governance._policies import policy_arguments
+from freehold_devstack.snowflake.objects.governance import tag_references
+from freehold_devstack.snowflake.objects.governance.policies import policy_arguments
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
 from freehold_devstack.snowflake.sql.results import text
@@ -244,7 +239,7 @@ _COLUMNS = (
     ShowColumn(text("on_conflict"), property_getter(_ON_CONFLICT)),
 )
 
-register(*_tag_references.FUNCTIONS)
+register(*tag_references.FUNCTIONS)
 
 TYPE = ObjectType(
     kind="TAG",

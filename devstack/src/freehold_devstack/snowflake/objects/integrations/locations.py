@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.sql import errors
 
 ANY_LOCATION = "*"

@@ -5,10 +5,10 @@ import uuid
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, UnsetForbidden
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,

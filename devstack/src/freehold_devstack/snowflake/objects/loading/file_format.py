@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import UNSET_FORBIDDEN, Clause, ObjectProperty
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,

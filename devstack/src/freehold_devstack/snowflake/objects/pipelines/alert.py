@@ -4,18 +4,13 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP, Authorizer
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
-    UNSET_FORBIDDEN,
+from freehold_devstack.snowflake.catalog.grammar import UNSET_FORBIDDEN, CustomClause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.catalog.model import (
+    AccessRules,
     AlterAction,
     AlterHandler,
-    CustomClause,
-    ObjectProperty,
-    PropertyValues,
-)
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,

@@ -5,11 +5,12 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import MILLISECONDS_PER_DAY, Context
 from freehold_devstack.snowflake.catalog.grammar import UNSET_FORBIDDEN, CustomClause, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
+    MILLISECONDS_PER_DAY,
     AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -26,7 +27,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     describe_from_show,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
-from freehold_devstack.snowflake.objects.loading._stage_properties import has_directory, is_external
+from freehold_devstack.snowflake.objects.loading.stage import has_directory, is_external
 from freehold_devstack.snowflake.objects.tables.view import view_query, view_sources
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import parse_data_type

@@ -1,15 +1,19 @@
 """TASK: https://docs.snowflake.com/en/sql-reference/sql/create-task and related pages."""
 
-from collections.abc import Callable, Mapping
+import json
+import uuid
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, CustomClause, ObjectProperty, unsupported_syntax
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.access import OWNERSHIP, Authorizer
+from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, PropertyValues, unsupported_syntax
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    AlterAction,
+    AlterHandler,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -28,31 +32,306 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.pipelines import _task_graph
-from freehold_devstack.snowflake.objects.pipelines._task_clauses import (
-    add_after,
-    parse_remove_clause,
-    parse_set_clause,
-    parse_trailing_clauses,
-    remove_after,
-)
-from freehold_devstack.snowflake.objects.pipelines._task_rules import (
-    ALLOW_OVERLAPPING,
-    CHILD_OVERLAP,
-    COMPLETION_INTERVAL,
-    EXECUTE_AS_USER,
-    NO_OVERLAP,
-    OVERLAP_POLICY,
-    RETRIES,
-    SIZE_PARAMETERS,
-    initial_properties,
-    normalize_task,
-)
-from freehold_devstack.snowflake.objects.pipelines._task_states import enable_dependents, resume, suspend
+from freehold_devstack.snowflake.objects.pipelines import task_graph
+from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
-from freehold_devstack.snowflake.sql.results import ResultSet, text, timestamp
-from freehold_devstack.snowflake.sql.values import Boolean, ObjectReference, QualifiedName, Scalar, Text, choice
+from freehold_devstack.snowflake.sql.parser import Name, Parser
+from freehold_devstack.snowflake.sql.results import Cell, ResultSet, text, timestamp
+from freehold_devstack.snowflake.sql.schedules import check_schedule, is_completion_interval
+from freehold_devstack.snowflake.sql.scripting import parse_body, parse_condition
+from freehold_devstack.snowflake.sql.tokens import tokenize
+from freehold_devstack.snowflake.sql.values import (
+    SIZE_ORDER,
+    WAREHOUSE_SIZES,
+    Boolean,
+    ObjectReference,
+    QualifiedName,
+    Scalar,
+    Text,
+    Value,
+    choice,
+)
 from freehold_devstack.snowflake.statements.functions import ScalarFunction, register
+
+ALLOW_OVERLAPPING = "ALLOW_OVERLAPPING_EXECUTION"
+OVERLAP_POLICY = "OVERLAP_POLICY"
+NO_OVERLAP, CHILD_OVERLAP = "NO_OVERLAP", "ALLOW_CHILD_OVERLAP"
+COMPLETION_INTERVAL = "TARGET_COMPLETION_INTERVAL"
+_INITIAL_SIZE = "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE"
+_MIN_SIZE, _MAX_SIZE = "SERVERLESS_TASK_MIN_STATEMENT_SIZE", "SERVERLESS_TASK_MAX_STATEMENT_SIZE"
+SIZE_PARAMETERS = (_INITIAL_SIZE, _MAX_SIZE, _MIN_SIZE)
+_MAX_INITIAL_SIZE = "2X-Large"
+RETRIES = "TASK_AUTO_RETRY_ATTEMPTS"
+EXECUTE_AS_USER = "EXECUTE AS USER"
+
+
+def initial_properties() -> PropertyValues:
+    """Return a new ID and the initial state, which a task never copies from another."""
+    return {"ID": str(uuid.uuid4()), **task_graph.INITIAL_STATE}
+
+
+def normalize_task(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    """Validate a new or changed task, resolve its references and link it into its graph."""
+    old = context.catalog.get(draft.id)
+    if old is not None:
+        task_graph.check_changeable(context, old)
+    _check_values(draft)
+    properties = {
+        **draft.properties,
+        "WAREHOUSE": _resolve_warehouse(context, draft.properties["WAREHOUSE"]),
+        EXECUTE_AS_USER: _resolve_user(context, draft.properties[EXECUTE_AS_USER]),
+        **_resolve_overlap_policy(draft, given),
+    }
+    if old is None:
+        properties |= initial_properties()
+    task = replace(draft, properties=properties)
+    _check_serverless(task, given)
+    task = task_graph.link(context, task)
+    _check_root_settings(context, task, given)
+    if old is None:
+        check_triggered(context, task)
+    elif task_graph.is_root(context, task) and not task_graph.is_root(context, old):
+        reason = "CHILD_BECAME_ROOT" if old.properties["FINALIZE"] is None else "FINALIZER_BECAME_ROOT"
+        task = task_graph.as_suspended(context, task, reason)
+    return task
+
+
+def _check_values(task: CatalogObject) -> None:
+    schedule, config, interval = (task.properties[name] for name in ("SCHEDULE", "CONFIG", COMPLETION_INTERVAL))
+    if schedule is not None:
+        check_schedule(str(schedule))
+    if config is not None and not _is_json_object(str(config)):
+        raise errors.unnumbered("Invalid config. Must be a string representation of a valid JSON Object.", prefix="")
+    if interval is not None and not is_completion_interval(str(interval)):
+        raise errors.invalid_parameter_value(str(interval), COMPLETION_INTERVAL)
+    if task.parameters.get("AUTOCOMMIT") is False:
+        raise errors.unnumbered(
+            "The parameter AUTOCOMMIT = false is not supported with Tasks. Remove the parameter and try again.",
+            prefix="",
+        )
+
+
+def _is_json_object(config: str) -> bool:
+    try:
+        return isinstance(json.loads(config), dict)
+    except ValueError:
+        return False
+
+
+def _resolve_warehouse(context: Context, value: Value) -> Value:
+    """Resolve a warehouse name to its ID and require USAGE."""
+    if value is None or isinstance(value, int):
+        return value
+    name = tuple(map(str, value)) if isinstance(value, tuple) else (str(value),)
+    warehouse = context.catalog.find("WAREHOUSE", name[0])
+    if len(name) > 1 or warehouse is None or not context.can_see(warehouse):
+        raise errors.task_warehouse(".".join(name))
+    context.require("USAGE", warehouse, primary_only=True)
+    return warehouse.id
+
+
+def _resolve_user(context: Context, value: Value) -> Value:
+    """Resolve a user name to its ID. Any user but the session's own requires IMPERSONATE."""
+    if not isinstance(value, str):
+        return value
+    user = context.catalog.find("USER", value)
+    if user is None:
+        raise context.missing("USER", value)
+    if user.id != context.session.user:
+        context.require("IMPERSONATE", user)
+    return user.id
+
+
+def _resolve_overlap_policy(task: CatalogObject, given: frozenset[str]) -> PropertyValues:
+    """Translate the older ALLOW_OVERLAPPING_EXECUTION to the equivalent OVERLAP_POLICY."""
+    allow_overlap, policy = task.properties[ALLOW_OVERLAPPING], task.properties[OVERLAP_POLICY]
+    if ALLOW_OVERLAPPING not in given:
+        return {OVERLAP_POLICY: policy}
+    implied = CHILD_OVERLAP if allow_overlap else NO_OVERLAP
+    if OVERLAP_POLICY in given and policy != implied:
+        raise errors.unnumbered(
+            f"Cannot specify {ALLOW_OVERLAPPING} and {OVERLAP_POLICY} to different values in the same command.",
+            prefix="",
+        )
+    return {OVERLAP_POLICY: implied, ALLOW_OVERLAPPING: None}
+
+
+def _check_serverless(task: CatalogObject, given: frozenset[str]) -> None:
+    sizes = [name for name in SIZE_PARAMETERS if name in task.parameters]
+    if task.properties["WAREHOUSE"] is not None:
+        for name in sizes:
+            if name in given:
+                raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", prefix="")
+        if task.properties[COMPLETION_INTERVAL] is not None:
+            raise errors.not_serverless(COMPLETION_INTERVAL)
+        for name in sizes:
+            raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", prefix="")
+    ranks = {
+        name: SIZE_ORDER.index(WAREHOUSE_SIZES.get(str(task.parameters[name]), str(task.parameters[name])))
+        for name in sizes
+    }
+    if ranks.get(_INITIAL_SIZE, 0) > SIZE_ORDER.index(_MAX_INITIAL_SIZE):
+        raise errors.invalid_parameter_value(str(task.parameters[_INITIAL_SIZE]), _INITIAL_SIZE)
+    for small, large, template in (
+        (_MIN_SIZE, _MAX_SIZE, "{0} cannot be greater than {1}."),
+        (_MIN_SIZE, _INITIAL_SIZE, "{1} cannot be less than {0}."),
+        (_INITIAL_SIZE, _MAX_SIZE, "{1} cannot be less than {0}."),
+    ):
+        if small in ranks and large in ranks and ranks[small] > ranks[large]:
+            labels = [f"{name} ({task.parameters[name]})" for name in (small, large)]
+            raise errors.unnumbered(template.format(*labels), prefix="")
+
+
+def _check_root_settings(context: Context, task: CatalogObject, given: frozenset[str]) -> None:
+    """Reject root-only settings on a child or finalizer task."""
+    if task_graph.is_root(context, task):
+        return
+    name, path = task.name, context.format_path(task)
+    predecessors, policy = task.properties["AFTER"], task.properties[OVERLAP_POLICY]
+    if task.properties["SCHEDULE"] is not None:
+        conflict = "both a schedule and a predecessor" if predecessors else "a schedule and be a finalizer task"
+        raise errors.unnumbered(f"Task {name} cannot have {conflict}.", prefix="")
+    if task.properties["CONFIG"] is not None:
+        raise errors.unnumbered(f"Task {path} cannot both be a non-root task and have a config.", prefix="")
+    if OVERLAP_POLICY in given or policy != NO_OVERLAP:
+        setting = "allow_overlapping_execution" if ALLOW_OVERLAPPING in given else "overlap policy"
+        raise errors.unnumbered(f"Cannot set {setting} on non-root task {path}.", prefix="")
+    if RETRIES in task.parameters:
+        raise errors.unnumbered(
+            f"Cannot set parameter {RETRIES} on non-root task {name}. Non-root tasks use the parameter setting from "
+            "their root task. Please set this on the root task for this task instead.",
+            prefix="",
+        )
+
+
+def check_triggered(context: Context, task: CatalogObject) -> None:
+    """Require TARGET_COMPLETION_INTERVAL on a serverless task that is triggered by a stream."""
+    properties = task.properties
+    triggered = "SYSTEM$STREAM_HAS_DATA" in str(properties["WHEN"]).upper() and properties["SCHEDULE"] is None
+    serverless = properties["WAREHOUSE"] is None and properties[COMPLETION_INTERVAL] is None
+    if triggered and serverless and task_graph.is_root(context, task):
+        raise errors.unnumbered(f"{COMPLETION_INTERVAL} is required for serverless triggered tasks.", prefix="")
+
+
+def suspend(_parser: Parser) -> AlterHandler:
+    def act(context: Context, task: CatalogObject) -> None:
+        if not task_graph.is_root(context, task):
+            task_graph.check_suspended(context, task)
+        context.catalog.update(task, task_graph.as_suspended(context, task, "USER_SUSPENDED"))
+
+    return act
+
+
+def resume(_parser: Parser) -> AlterHandler:
+    def act(context: Context, task: CatalogObject) -> None:
+        _start(context, task)
+
+    return act
+
+
+def _start(context: Context, task: CatalogObject) -> None:
+    """Resume a task. Fails if its owner lacks privileges, or if its graph is running or invalid."""
+    is_root = task_graph.is_root(context, task)
+    if not is_root:
+        task_graph.check_suspended(context, task)
+    _check_owner(context, task)
+    check_triggered(context, task)
+    started = context.catalog.update(task, replace(task, properties={**task.properties, "STATE": task_graph.STARTED}))
+    if is_root:
+        task_graph.commit(context, started)
+
+
+def enable_dependents(context: Context, arguments: Sequence[Cell]) -> Cell:
+    """SYSTEM$TASK_DEPENDENTS_ENABLE: resume all dependents of a task, then the task itself."""
+    parser = Parser(tokenize(str(arguments[0])), source=str(arguments[0]))
+    name = parser.name(parts=3)
+    parser.expect_end()
+    task = context.resolve(context.types["TASK"], name, "ALTER")
+    for dependent in reversed([task, *task_graph.dependents(context, task)]):
+        context.require(OWNERSHIP, dependent)
+        _start(context, context.catalog[dependent.id])
+    return "true"
+
+
+def _check_owner(context: Context, task: CatalogObject) -> None:
+    """Check that the owner has the privileges to run the task."""
+    owner = Authorizer(context.catalog, context.session.role if task.owner is None else task.owner)
+    warehouse = task.properties["WAREHOUSE"]
+    for privilege in ("EXECUTE TASK", *(["EXECUTE MANAGED TASK"] if warehouse is None else [])):
+        if not owner.has_account_privilege(privilege):
+            raise errors.task_privilege(privilege)
+    if isinstance(warehouse, int):
+        warehouse_obj = context.catalog[warehouse]
+        if not (context.catalog.is_live(warehouse_obj) and owner.has_privilege("USAGE", warehouse_obj)):
+            raise errors.task_warehouse(warehouse_obj.name)
+
+
+def _parse_tasks(parser: Parser) -> tuple[Name, ...]:
+    """Parse `<task> [, …]`. Other clauses may follow."""
+    return tuple(parser.names(parts=3))
+
+
+_TRAILING_CLAUSES: dict[str, Callable[[Parser], Value]] = {
+    "AFTER": _parse_tasks,
+    EXECUTE_AS_USER: lambda parser: parser.identifier(),
+    "WHEN": parse_condition,
+    "AS": parse_body,
+}
+"""Clauses that follow the properties, in their required order, with their parsers."""
+
+
+def parse_trailing_clauses(keyword: str, parser: Parser) -> PropertyValues:
+    """Parse the rest of one trailing clause and all later ones, through the body."""
+    following = [*_TRAILING_CLAUSES][[*_TRAILING_CLAUSES].index(keyword) + 1 :]
+    given = {keyword: _TRAILING_CLAUSES[keyword](parser)}
+    while keyword != "AS":
+        keyword = next((keyword for keyword in following if parser.accept_phrase(keyword)), "")
+        if not keyword:
+            raise parser.unexpected()
+        given[keyword] = _TRAILING_CLAUSES[keyword](parser)
+        following = following[following.index(keyword) + 1 :]
+    return given
+
+
+def parse_set_clause(keyword: str, parser: Parser) -> AlterHandler:
+    """Parse an ALTER action that replaces one trailing clause."""
+    return _update_action({keyword: _TRAILING_CLAUSES[keyword](parser)})
+
+
+def parse_remove_clause(keyword: str, _parser: Parser) -> AlterHandler:
+    return _update_action({keyword: None})
+
+
+def _update_action(given: PropertyValues) -> AlterHandler:
+    def act(context: Context, task: CatalogObject) -> None:
+        _store(context, task, given)
+
+    return act
+
+
+def add_after(parser: Parser) -> AlterHandler:
+    names = _parse_tasks(parser)
+
+    def act(context: Context, task: CatalogObject) -> None:
+        existing = (each.name for each in task_graph.predecessors(context, task))
+        _store(context, task, {"AFTER": (*existing, *names)})
+
+    return act
+
+
+def remove_after(parser: Parser) -> AlterHandler:
+    names = _parse_tasks(parser)
+
+    def act(context: Context, task: CatalogObject) -> None:
+        _store(context, task, {"AFTER": task_graph.remaining_predecessors(context, task, names)})
+
+    return act
+
+
+def _store(context: Context, task: CatalogObject, given: PropertyValues) -> None:
+    changed = replace(task, properties={**task.properties, **given})
+    context.catalog.update(task, normalize_task(context, changed, frozenset(given)))
+
 
 # --- Lifecycle ---
 
@@ -62,19 +341,19 @@ def _after_clone(_context: Context, task: CatalogObject, _copies: Mapping[int, i
 
 
 def _before_owner_change(context: Context, task: CatalogObject) -> CatalogObject:
-    _task_graph.check_suspended(context, task)
-    _task_graph.unlink(context, task, remove_links=False)
-    return _task_graph.as_suspended(context, context.catalog[task.id], "GRANT_OWNERSHIP", always=True)
+    task_graph.check_suspended(context, task)
+    task_graph.unlink(context, task, remove_links=False)
+    return task_graph.as_suspended(context, context.catalog[task.id], "GRANT_OWNERSHIP", always=True)
 
 
 def _before_replace(context: Context, task: CatalogObject) -> None:
-    if not _task_graph.is_standalone(context, task):
-        _task_graph.check_suspended(context, task)
+    if not task_graph.is_standalone(context, task):
+        task_graph.check_suspended(context, task)
 
 
 def _before_drop(context: Context, task: CatalogObject) -> None:
     _before_replace(context, task)
-    _task_graph.unlink(context, task, remove_links=True)
+    task_graph.unlink(context, task, remove_links=True)
 
 
 # --- SHOW and DESCRIBE ---
@@ -91,7 +370,7 @@ def _reference_getter(name: str, default: Scalar = None) -> Callable[[Context, C
 
 
 def _root_only(value: Callable[[CatalogObject], Scalar], default: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
-    return lambda context, task: value(task) if _task_graph.is_root(context, task) else default
+    return lambda context, task: value(task) if task_graph.is_root(context, task) else default
 
 
 def _integration_getter(name: str) -> Callable[[Context, CatalogObject], Scalar]:
@@ -120,7 +399,7 @@ _COLUMNS = (
     COMMENT,
     ShowColumn(text("warehouse"), _reference_getter("WAREHOUSE")),
     ShowColumn(text("schedule"), property_getter("SCHEDULE")),
-    ShowColumn(text("predecessors"), _task_graph.show_predecessors),
+    ShowColumn(text("predecessors"), task_graph.show_predecessors),
     ShowColumn(text("state"), property_getter("STATE")),
     ShowColumn(text("definition"), property_getter("AS")),
     ShowColumn(text("condition"), property_getter("WHEN")),
@@ -134,7 +413,7 @@ _COLUMNS = (
     OWNER_ROLE_TYPE,
     ShowColumn(text("config"), property_getter("CONFIG")),
     ShowColumn(text("budget"), lambda *_: None),
-    ShowColumn(text("task_relations"), _task_graph.show_relations),
+    ShowColumn(text("task_relations"), task_graph.show_relations),
     ShowColumn(text("last_suspended_reason"), property_getter("LAST_SUSPENDED_REASON")),
     ShowColumn(text("success_integration"), _integration_getter("SUCCESS_INTEGRATION")),
     ShowColumn(text("scheduling_mode"), _scheduling_mode),
@@ -216,7 +495,7 @@ TYPE = ObjectType(
         starts_with=True,
         limit=True,
         names_missing_scope=True,
-        options=(("ROOT ONLY", lambda context, task: not _task_graph.predecessors(context, task)),),
+        options=(("ROOT ONLY", lambda context, task: not task_graph.predecessors(context, task)),),
     ),
     describe=_describe,
     or_alter=True,

@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -19,7 +19,7 @@ from freehold_devstack.snowflake.objects.principals.role import count_grantees, 
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import number, text
 from freehold_devstack.snowflake.sql.values import Scalar, Text
-from freehold_devstack.snowflake.statements.grants import records
+from freehold_devstack.snowflake.statements.grants import privileges
 
 
 def _after_create(context: Context, role: CatalogObject) -> None:
@@ -38,8 +38,8 @@ def _before_drop(context: Context, role: CatalogObject) -> None:
         raise errors.unnumbered(
             f"Database role '{context.format_path(role)}' has future grants: dropping it takes MANAGE GRANTS."
         )
-    records.reassign_owned(context, role)
-    records.revoke_all(context, role)
+    privileges.reassign_owned(context, role)
+    privileges.revoke_all(context, role)
 
 
 def _after_clone(context: Context, role: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:

@@ -1,9 +1,9 @@
 """ROLE: https://docs.snowflake.com/en/sql-reference/sql/create-role and related pages."""
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -14,7 +14,7 @@ from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import boolean, number, text
 from freehold_devstack.snowflake.sql.values import Scalar, Text
-from freehold_devstack.snowflake.statements.grants import records, shares
+from freehold_devstack.snowflake.statements.grants import privileges, shares
 
 
 def _before_drop(context: Context, role: CatalogObject) -> None:
@@ -25,8 +25,8 @@ def _before_drop(context: Context, role: CatalogObject) -> None:
     for owned in context.catalog.owned_by(role.id):
         if owned.kind == "DATABASE" and shares.is_shared(context, owned):
             raise errors.unnumbered(f"Cannot drop role {name} as it owns the shared database {owned.name}.")
-    records.reassign_owned(context, role)
-    records.revoke_all(context, role)
+    privileges.reassign_owned(context, role)
+    privileges.revoke_all(context, role)
 
 
 def _is_default(context: Context, role: CatalogObject) -> Scalar:

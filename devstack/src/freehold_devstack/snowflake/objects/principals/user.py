@@ -1,39 +1,529 @@
 """USER: https://docs.snowflake.com/en/sql-reference/sql/create-user and related pages."""
 
+import base64
+import hashlib
+import json
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
 from functools import partial
 
-from freehold_devstack.snowflake.auth.key_pair import KEY_PROPERTIES
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric import rsa
+
+from freehold_devstack.snowflake.auth import jws
+from freehold_devstack.snowflake.auth.access_token import TOKENS
+from freehold_devstack.snowflake.auth.key_pair import KEY_PROPERTIES, decode_key
+from freehold_devstack.snowflake.auth.password import hash_password, verify_password
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
+from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, unsupported_syntax
+from freehold_devstack.snowflake.catalog.model import (
+    MILLISECONDS_PER_DAY,
+    MILLISECONDS_PER_MINUTE,
+    AccessRules,
     AlterAction,
     AlterHandler,
-    CustomClause,
-    ObjectProperty,
-    unsupported_syntax,
+    Context,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
 )
-from freehold_devstack.snowflake.catalog.object_type import AccessRules, LifecycleHooks, ObjectType
+from freehold_devstack.snowflake.catalog.network_access import NETWORK_POLICY_PARAMETER as NETWORK_POLICY
+from freehold_devstack.snowflake.catalog.network_access import check_activation
 from freehold_devstack.snowflake.catalog.parameters import (
     SESSION_PARAMETERS,
     STORED_SESSION_PARAMETERS,
     USER_PARAMETERS,
 )
-from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.principals import _access_tokens
-from freehold_devstack.snowflake.objects.principals._user_output import SHOW, describe
-from freehold_devstack.snowflake.objects.principals._user_rules import USER_TYPES, normalize_user
-from freehold_devstack.snowflake.objects.principals._user_values import (
-    Countdown,
-    NamespaceValue,
-    TextOrWord,
-    WorkloadIdentityValue,
-)
-from freehold_devstack.snowflake.objects.principals._workload_identities import parse_show_workloads
+from freehold_devstack.snowflake.catalog.show_columns import format_time
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.objects.principals import credentials
+from freehold_devstack.snowflake.objects.principals.credentials import parse_show_workloads
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.parser import Parser, phrases
-from freehold_devstack.snowflake.sql.values import Boolean, Choice, ListOf, ObjectReference, choice
-from freehold_devstack.snowflake.statements import attachments
-from freehold_devstack.snowflake.statements.grants import records
+from freehold_devstack.snowflake.sql.parser import Literal, Parser, name_from_string, phrases
+from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, boolean, text, timestamp
+from freehold_devstack.snowflake.sql.tokens import TokenKind
+from freehold_devstack.snowflake.sql.values import (
+    AssignmentGroup,
+    Boolean,
+    Choice,
+    InvalidValueError,
+    ListOf,
+    LiteralTypeError,
+    ObjectReference,
+    Scalar,
+    Text,
+    Value,
+    choice,
+    read_integer,
+)
+from freehold_devstack.snowflake.statements import policy_attachments
+from freehold_devstack.snowflake.statements.grants import privileges
+
+_INT32_MAX = 2**31 - 1
+
+
+def _is_word(literal: Literal, *words: str) -> bool:
+    return literal.kind is TokenKind.WORD and literal.value in words
+
+
+@dataclass(frozen=True)
+class TextOrWord:
+    """A string, a double-quoted identifier or a bare word. The keyword NULL means no value."""
+
+    max_length: int | None = None
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Scalar:
+        if _is_word(literal, "NULL"):
+            return None
+        if literal.kind not in {TokenKind.STRING, TokenKind.QUOTED, TokenKind.WORD} or len(literal.name) > 1:
+            raise LiteralTypeError
+        if _is_word(literal, "TRUE", "FALSE"):
+            raise LiteralTypeError
+        value = literal.text if literal.kind is TokenKind.WORD else literal.value
+        if self.max_length is not None and len(value) > self.max_length:
+            raise InvalidValueError
+        return value
+
+
+@dataclass(frozen=True)
+class Countdown:
+    """A whole number of days or minutes that counts down from now. NULL cancels the countdown."""
+
+    high: int
+    sql_name: str = "NUMBER"
+
+    def read(self, literal: Literal) -> Scalar:
+        if _is_word(literal, "NULL"):
+            return None
+        number = read_integer(literal)
+        if not -_INT32_MAX - 1 <= number <= _INT32_MAX:
+            raise LiteralTypeError
+        if number > self.high:
+            raise InvalidValueError
+        return number
+
+
+@dataclass(frozen=True)
+class NamespaceValue:
+    """A database or schema name, which need not exist. A database name on its own is uppercased."""
+
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Scalar:
+        if _is_word(literal, "NULL"):
+            return None
+        name = name_from_string(literal.value, parts=2) if literal.kind is TokenKind.STRING else literal.name
+        if not 1 <= len(name) <= 2:
+            raise LiteralTypeError
+        return name[0].upper() if len(name) == 1 else ".".join(name)
+
+
+_AWS_ARN_PATTERN = re.compile(r"arn:aws[a-z-]*:(iam::\d{12}:(user|role)/\S+|sts::\d{12}:assumed-role/[^/\s]+/\S+)")
+
+_FIELDS_BY_PROVIDER: Mapping[str, tuple[frozenset[str], frozenset[str]]] = {
+    "AWS": (frozenset({"ARN"}), frozenset({"ISSUER"})),
+    "AZURE": (frozenset({"ISSUER", "SUBJECT"}), frozenset()),
+    "GCP": (frozenset({"SUBJECT"}), frozenset()),
+    "OIDC": (frozenset({"ISSUER", "SUBJECT"}), frozenset({"OIDC_AUDIENCE_LIST"})),
+}
+"""Required and optional fields for each workload identity provider."""
+
+_IDENTITY = AssignmentGroup(
+    {
+        "TYPE": choice(*_FIELDS_BY_PROVIDER),
+        "ARN": Text(check=lambda arn: bool(_AWS_ARN_PATTERN.fullmatch(arn))),
+        "ISSUER": Text(check=lambda issuer: issuer.startswith("https://")),
+        "SUBJECT": Text(check=bool),
+        "OIDC_AUDIENCE_LIST": ListOf(Text()),
+    },
+    required=frozenset({"TYPE"}),
+)
+
+
+@dataclass(frozen=True)
+class WorkloadIdentityValue:
+    """The WORKLOAD_IDENTITY value: `(TYPE = … …)`."""
+
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Value:
+        """Read the identity and validate it for its type.
+
+        Raises:
+            SqlError: 001420 for a field that the type does not have, 002029 for a missing field.
+        """
+        identity = _IDENTITY.read(literal)
+        if not isinstance(identity, Mapping):
+            raise LiteralTypeError
+        required, allowed = _FIELDS_BY_PROVIDER[str(identity["TYPE"])]
+        for name in identity.keys() - {"TYPE", *required, *allowed}:
+            raise errors.invalid_property(name, f"WORKLOAD_IDENTITY TYPE = {identity['TYPE']}")
+        if missing := sorted(required - identity.keys()):
+            raise errors.missing_options(missing)
+        return identity
+
+
+USER_TYPES = ("PERSON", "SERVICE", "SERVICE_AGENT", "LEGACY_SERVICE")
+
+_PERSON_PROPERTIES = frozenset({"FIRST_NAME", "MIDDLE_NAME", "LAST_NAME", "MINS_TO_BYPASS_MFA", "DISABLE_MFA"})
+_PERSON_AND_PASSWORD_PROPERTIES = _PERSON_PROPERTIES | {"PASSWORD", "MUST_CHANGE_PASSWORD"}
+
+DISALLOWED_PROPERTIES: Mapping[str, frozenset[str]] = {
+    "PERSON": frozenset(),
+    "SERVICE": _PERSON_AND_PASSWORD_PROPERTIES,
+    "SERVICE_AGENT": _PERSON_AND_PASSWORD_PROPERTIES,
+    "LEGACY_SERVICE": _PERSON_PROPERTIES,
+}
+"""Properties that each user type cannot have. Values set under an earlier type are hidden."""
+
+COUNTDOWNS: Mapping[str, tuple[str, int]] = {
+    "DAYS_TO_EXPIRY": ("EXPIRES_AT", MILLISECONDS_PER_DAY),
+    "MINS_TO_UNLOCK": ("LOCKED_UNTIL", MILLISECONDS_PER_MINUTE),
+    "MINS_TO_BYPASS_MFA": ("MFA_BYPASSED_UNTIL", MILLISECONDS_PER_MINUTE),
+}
+"""Maps each countdown to the property that stores its end time and to its unit in milliseconds."""
+
+
+_MIN_KEY_BITS = 2048
+
+# Default password policy: https://docs.snowflake.com/en/user-guide/password-authentication
+_MIN_PASSWORD_LENGTH, _MAX_PASSWORD_LENGTH = 14, 256
+_PASSWORD_RULES = {"DIGITS": r"\d", "UPPER_CASE": "[A-Z]", "LOWER_CASE": "[a-z]"}
+
+
+def normalize_user(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    """Validate a user and convert its password, keys and countdowns to their stored form."""
+    _check_type(draft, given)
+    old = context.catalog.get(draft.id)
+    properties = {**draft.properties, "LOGIN_NAME": _login_name(context, draft, old)}
+    if old is None and "DISPLAY_NAME" not in given:
+        properties["DISPLAY_NAME"] = draft.name
+    properties |= _password_properties(context, draft, old) if "PASSWORD" in given else {}
+    for name in KEY_PROPERTIES:
+        properties |= _key_properties(context, draft, name) if name in given else {}
+    for name in COUNTDOWNS:
+        properties |= _countdown_properties(context, name, draft.properties.get(name)) if name in given else {}
+        properties.pop(name, None)
+    if "WORKLOAD_IDENTITY" in given:
+        properties["WORKLOAD_IDENTITY_SET_ON"] = context.now
+    if draft.properties["DISABLED"]:
+        context.aborted.add(draft.id)
+    if NETWORK_POLICY in given and NETWORK_POLICY in draft.parameters:
+        _check_network_policy(context, draft)
+    return replace(draft, properties=properties)
+
+
+def _check_type(user: CatalogObject, given: frozenset[str]) -> None:
+    kind = str(user.properties["TYPE"])
+    for name in sorted(given & DISALLOWED_PROPERTIES[kind]):
+        if user.properties[name] is not None:
+            raise errors.not_for_user_type(name, kind)
+    if user.properties["WORKLOAD_IDENTITY"] is not None and kind == "PERSON":
+        raise errors.unnumbered("Cannot set WORKLOAD_IDENTITY on users with TYPE=PERSON.", prefix=errors.EXECUTION)
+
+
+def _login_name(context: Context, user: CatalogObject, old: CatalogObject | None) -> str:
+    """Return the login name, which must be unique and defaults to the user's name."""
+    login_name = str(user.properties["LOGIN_NAME"] or user.name).upper()
+    if old is None or old.properties["LOGIN_NAME"] != login_name:
+        others = (other for other in context.catalog.of_kind("USER") if other.id != user.id)
+        if any(other.properties["LOGIN_NAME"] == login_name for other in others):
+            raise errors.already_exists(login_name)
+    return login_name
+
+
+def _check_network_policy(context: Context, user: CatalogObject) -> None:
+    policy = context.resolve(context.types["NETWORK POLICY"], (str(user.parameters[NETWORK_POLICY]),), "ALTER")
+    context.require(OWNERSHIP, policy)
+    check_activation(context, user, policy)
+
+
+# --- Credentials ---
+
+
+def _password_properties(context: Context, user: CatalogObject, old: CatalogObject | None) -> dict[str, Value]:
+    """Return the properties that store a password. An initial password may be weak, as it is often temporary."""
+    password = user.properties["PASSWORD"]
+    if password is None:
+        return {}
+    if old is not None:
+        _check_password(str(password), old.properties["PASSWORD"])
+    if len(str(password)) > _MAX_PASSWORD_LENGTH:
+        raise errors.password_rejected("LENGTH")
+    return {"PASSWORD": hash_password(str(password)), "PASSWORD_LAST_SET_TIME": context.now}
+
+
+def _check_password(password: str, old: Value) -> None:
+    if old is not None and verify_password(str(old), password):
+        raise errors.password_rejected("PRIOR_USE")
+    if len(password) < _MIN_PASSWORD_LENGTH:
+        raise errors.password_rejected("LENGTH")
+    for reason, pattern in _PASSWORD_RULES.items():
+        if not re.search(pattern, password):
+            raise errors.password_rejected(reason)
+
+
+def _key_properties(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
+    """Validate a public key and return the property that records when it was set."""
+    body = user.properties[name]
+    if not body:
+        return {}
+    try:
+        key = jws.read_der(decode_key(str(body)))
+    except (jws.UnsupportedKeyError, UnsupportedAlgorithm):
+        raise errors.key_unsupported() from None
+    except ValueError:
+        raise errors.key_rejected("Invalid Public key") from None
+    if isinstance(key, rsa.RSAPublicKey) and key.key_size < _MIN_KEY_BITS:
+        raise errors.key_rejected(f"Key length {key.key_size} is smaller than minimal requirement of {_MIN_KEY_BITS}.")
+    return {f"{name}_LAST_SET_TIME": context.now}
+
+
+def _countdown_properties(context: Context, name: str, value: Value) -> dict[str, Value]:
+    """Return the property with a countdown's end time. A negative value is kept only for DAYS_TO_EXPIRY."""
+    end, unit = COUNTDOWNS[name]
+    has_end = isinstance(value, int) and (value > 0 or (value < 0 and name == "DAYS_TO_EXPIRY"))
+    return {end: context.now + int(str(value)) * unit if has_end else None}
+
+
+_ValueGetter = Callable[[Context, CatalogObject], Scalar]
+
+
+def visible_property(user: CatalogObject, name: str) -> Value:
+    """Return a property, or None if the user's type hides it."""
+    return None if name in DISALLOWED_PROPERTIES[str(user.properties["TYPE"])] else user.properties.get(name)
+
+
+def _getter(name: str) -> _ValueGetter:
+    def value(_context: Context, user: CatalogObject) -> Scalar:
+        stored = visible_property(user, name)
+        return stored if isinstance(stored, str | int) else None
+
+    return value
+
+
+def _flag(name: str) -> _ValueGetter:
+    return lambda _, user: str(bool(visible_property(user, name))).lower()
+
+
+def _has(name: str) -> _ValueGetter:
+    return lambda _, user: bool(visible_property(user, name))
+
+
+def _secondary_roles(_context: Context, user: CatalogObject) -> Scalar:
+    return json.dumps(as_strings(user.properties["DEFAULT_SECONDARY_ROLES"]), separators=(",", ":"))
+
+
+def _days_to_expiry(context: Context, user: CatalogObject) -> Scalar:
+    """Return fractional days with a precision of seconds. The value is negative after expiry."""
+    end = user.properties.get("EXPIRES_AT")
+    seconds = (end - context.now) // 1000 if isinstance(end, int) else 0
+    return str(seconds * 1000 / MILLISECONDS_PER_DAY) if isinstance(end, int) else None
+
+
+def _minutes_left(name: str, end_name: str) -> _ValueGetter:
+    """Return a getter for the whole minutes left in a countdown."""
+
+    def value(context: Context, user: CatalogObject) -> Scalar:
+        end = user.properties.get(end_name)
+        hidden = name in DISALLOWED_PROPERTIES[str(user.properties["TYPE"])]
+        running = isinstance(end, int) and end > context.now and not hidden
+        return str((int(str(end)) - context.now) // MILLISECONDS_PER_MINUTE) if running else None
+
+    return value
+
+
+def _last_login(_context: Context, user: CatalogObject) -> Scalar:
+    millis = user.properties.get("LAST_SUCCESS_LOGIN")
+    return millis if isinstance(millis, int) else None
+
+
+def _end_time(name: str) -> _ValueGetter:
+    def value(context: Context, user: CatalogObject) -> Scalar:
+        end = user.properties.get(name)
+        return end if isinstance(end, int) and (end > context.now or name == "EXPIRES_AT") else None
+
+    return value
+
+
+# --- SHOW USERS ---
+
+
+def _restricted(column: ResultColumn, value: _ValueGetter) -> ShowColumn:
+    """Return a column that is NULL unless the session may see the user's details."""
+
+    def get_value(context: Context, user: CatalogObject) -> Scalar:
+        authorized = context.authorizer.owns(user) or context.authorizer.has_account_privilege(
+            "MANAGE GRANTS", "MONITOR USER"
+        )
+        return value(context, user) if authorized else None
+
+    return ShowColumn(column, get_value)
+
+
+_NAME = ShowColumn(text("name"), lambda _, user: user.name)
+_CREATED_ON = ShowColumn(timestamp("created_on"), lambda _, user: user.created_on)
+_DISPLAY_NAME = _restricted(text("display_name"), _getter("DISPLAY_NAME"))
+_FIRST_NAME = _restricted(text("first_name"), _getter("FIRST_NAME"))
+_LAST_NAME = _restricted(text("last_name"), _getter("LAST_NAME"))
+_EMAIL = _restricted(text("email"), _getter("EMAIL"))
+_COMMENT = _restricted(text("comment"), _getter("COMMENT"))
+_HAS_PASSWORD = _restricted(boolean("has_password"), _has("PASSWORD"))
+_HAS_KEY = _restricted(
+    boolean("has_rsa_public_key"), lambda _, user: any(user.properties.get(name) for name in KEY_PROPERTIES)
+)
+_TYPE = _restricted(text("type"), _getter("TYPE"))
+_HAS_MFA = _restricted(boolean("has_mfa"), lambda *_: False)
+_HAS_PAT = _restricted(boolean("has_pat"), _has(TOKENS))
+_FROM_ORGANIZATION = _restricted(boolean("is_from_organization_user"), lambda *_: False)
+
+SHOW = ShowGrammar(
+    (
+        _NAME,
+        _CREATED_ON,
+        _restricted(text("login_name"), _getter("LOGIN_NAME")),
+        _DISPLAY_NAME,
+        _FIRST_NAME,
+        _LAST_NAME,
+        _EMAIL,
+        _restricted(text("mins_to_unlock"), _minutes_left("MINS_TO_UNLOCK", "LOCKED_UNTIL")),
+        _restricted(text("days_to_expiry"), _days_to_expiry),
+        _COMMENT,
+        _restricted(text("disabled"), _flag("DISABLED")),
+        _restricted(text("must_change_password"), _flag("MUST_CHANGE_PASSWORD")),
+        _restricted(text("snowflake_lock"), lambda *_: "false"),
+        _restricted(text("default_warehouse"), _getter("DEFAULT_WAREHOUSE")),
+        _restricted(text("default_namespace"), _getter("DEFAULT_NAMESPACE")),
+        _restricted(text("default_role"), _getter("DEFAULT_ROLE")),
+        _restricted(text("default_secondary_roles"), _secondary_roles),
+        _restricted(text("ext_authn_duo"), lambda *_: "false"),
+        _restricted(text("ext_authn_uid"), lambda *_: None),
+        _restricted(text("mins_to_bypass_mfa"), _minutes_left("MINS_TO_BYPASS_MFA", "MFA_BYPASSED_UNTIL")),
+        ShowColumn(text("owner"), lambda context, user: context.owner_name(user)),
+        _restricted(timestamp("last_success_login"), _last_login),
+        ShowColumn(timestamp("expires_at_time"), _end_time("EXPIRES_AT")),
+        ShowColumn(timestamp("locked_until_time"), _end_time("LOCKED_UNTIL")),
+        _HAS_PASSWORD,
+        _HAS_KEY,
+        _TYPE,
+        _HAS_MFA,
+        _HAS_PAT,
+        _restricted(boolean("has_workload_identity"), _has("WORKLOAD_IDENTITY")),
+        _FROM_ORGANIZATION,
+    ),
+    terse=(
+        _NAME,
+        _CREATED_ON,
+        _DISPLAY_NAME,
+        _FIRST_NAME,
+        _LAST_NAME,
+        _EMAIL,
+        _restricted(text("org_identity"), lambda *_: None),
+        _COMMENT,
+        _HAS_PASSWORD,
+        _HAS_KEY,
+        _TYPE,
+        _HAS_MFA,
+        _HAS_PAT,
+        _restricted(boolean("has_federated_workload_authentication"), _has("WORKLOAD_IDENTITY")),
+        _FROM_ORGANIZATION,
+    ),
+    starts_with=True,
+    limit=True,
+)
+
+
+# --- DESCRIBE USER ---
+
+
+def _null(*_: object) -> Scalar:
+    return None
+
+
+def _fingerprint(name: str) -> _ValueGetter:
+    def value(_context: Context, user: CatalogObject) -> Scalar:
+        key = user.properties.get(name)
+        if not key:
+            return None
+        return f"SHA256:{base64.b64encode(hashlib.sha256(decode_key(str(key))).digest()).decode()}"
+
+    return value
+
+
+def _time(name: str) -> _ValueGetter:
+    def value(_context: Context, user: CatalogObject) -> Scalar:
+        millis = user.properties.get(name)
+        return format_time(millis) if isinstance(millis, int) else None
+
+    return value
+
+
+_PROPERTIES: Mapping[str, tuple[_ValueGetter, str, str]] = {
+    "NAME": (lambda _, user: user.name, "null", "Name"),
+    "COMMENT": (_getter("COMMENT"), "null", "Comment on the user"),
+    "DISPLAY_NAME": (_getter("DISPLAY_NAME"), "null", "Name that is displayed"),
+    "TYPE": (_getter("TYPE"), "null", "Type of the user"),
+    "LOGIN_NAME": (_getter("LOGIN_NAME"), "null", "Name to log in with"),
+    "FIRST_NAME": (_getter("FIRST_NAME"), "null", "First name"),
+    "MIDDLE_NAME": (_getter("MIDDLE_NAME"), "null", "Middle name"),
+    "LAST_NAME": (_getter("LAST_NAME"), "null", "Last name"),
+    "EMAIL": (_getter("EMAIL"), "null", "E-mail address"),
+    "PASSWORD": (lambda _, user: "********" if visible_property(user, "PASSWORD") else None, "null", "Password"),
+    "MUST_CHANGE_PASSWORD": (_flag("MUST_CHANGE_PASSWORD"), "false", "Whether the password has to be changed"),
+    "DISABLED": (_flag("DISABLED"), "false", "Whether the user can't log in"),
+    "SNOWFLAKE_LOCK": (lambda *_: "false", "false", "Whether Snowflake has locked the user"),
+    "SNOWFLAKE_SUPPORT": (lambda *_: "false", "false", "Whether Snowflake's support may use the user"),
+    "DAYS_TO_EXPIRY": (_days_to_expiry, "null", "Days until the user expires"),
+    "MINS_TO_UNLOCK": (_minutes_left("MINS_TO_UNLOCK", "LOCKED_UNTIL"), "null", "Minutes until the lock ends"),
+    "DEFAULT_WAREHOUSE": (_getter("DEFAULT_WAREHOUSE"), "null", "Warehouse after log-in"),
+    "DEFAULT_NAMESPACE": (_getter("DEFAULT_NAMESPACE"), "null", "Database or schema after log-in"),
+    "DEFAULT_ROLE": (_getter("DEFAULT_ROLE"), "null", "Primary role after log-in"),
+    "DEFAULT_SECONDARY_ROLES": (_secondary_roles, '["ALL"]', "Secondary roles after log-in"),
+    "EXT_AUTHN_DUO": (lambda *_: "false", "false", "Whether Duo is the second factor"),
+    "EXT_AUTHN_UID": (_null, "null", "Id at Duo"),
+    "DEFAULT_MFA_METHOD": (_null, "null", "Second factor that is asked for"),
+    "HAS_MFA": (lambda *_: "false", "false", "Whether a second factor is enrolled"),
+    "HAS_PAT": (_flag(TOKENS), "false", "Whether there is a programmatic access token"),
+    "HAS_WORKLOAD_IDENTITY": (_flag("WORKLOAD_IDENTITY"), "false", "Whether a workload can log in"),
+    "MINS_TO_BYPASS_MFA": (
+        _minutes_left("MINS_TO_BYPASS_MFA", "MFA_BYPASSED_UNTIL"),
+        "null",
+        "Minutes for which no second factor is asked",
+    ),
+    "MINS_TO_BYPASS_NETWORK_POLICY": (_null, "null", "Minutes for which no network policy holds"),
+    "RSA_PUBLIC_KEY": (_getter(KEY_PROPERTIES[0]), "null", "Public key"),
+    "RSA_PUBLIC_KEY_FP": (_fingerprint(KEY_PROPERTIES[0]), "null", "Fingerprint of the public key"),
+    "RSA_PUBLIC_KEY_LAST_SET_TIME": (
+        _time(f"{KEY_PROPERTIES[0]}_LAST_SET_TIME"),
+        "null",
+        "When the public key was set",
+    ),
+    "RSA_PUBLIC_KEY_2": (_getter(KEY_PROPERTIES[1]), "null", "Second public key"),
+    "RSA_PUBLIC_KEY_2_FP": (_fingerprint(KEY_PROPERTIES[1]), "null", "Fingerprint of the second public key"),
+    "RSA_PUBLIC_KEY_2_LAST_SET_TIME": (
+        _time(f"{KEY_PROPERTIES[1]}_LAST_SET_TIME"),
+        "null",
+        "When the second key was set",
+    ),
+    "PASSWORD_LAST_SET_TIME": (_time("PASSWORD_LAST_SET_TIME"), "null", "When the password was set"),
+    "CUSTOM_LANDING_PAGE_URL": (_null, "null", "Reserved"),
+    "CUSTOM_LANDING_PAGE_URL_FLUSH_NEXT_UI_LOAD": (lambda *_: "false", "false", "Reserved"),
+    "IS_FROM_ORGANIZATION_USER": (lambda *_: "false", "false", "Whether it is a user of the organization"),
+}
+"""The value getter, default and description of each DESCRIBE row."""
+
+
+def describe(context: Context, user: CatalogObject) -> ResultSet:
+    columns = tuple(map(text, ("property", "value", "default", "description")))
+    rows = [
+        (name, "null" if (value := get_value(context, user)) is None else str(value), default, description)
+        for name, (get_value, default, description) in _PROPERTIES.items()
+    ]
+    return ResultSet(columns, rows)
+
 
 _UNSUPPORTED_ACTIONS = phrases("""
     ADD MFA METHOD OTP, ENROLL MFA, MODIFY MFA METHOD, REMOVE MFA METHOD, RESET PASSWORD, SET ALLOWED_INTERFACES,
@@ -57,14 +547,14 @@ def _parse_attach_policy(kind: str, parser: Parser) -> AlterHandler:
     parser.accept("FORCE")
 
     def act(context: Context, user: CatalogObject) -> None:
-        attachments.attach(context, user, kind, policy)
+        policy_attachments.attach(context, user, kind, policy)
 
     return act
 
 
 def _parse_detach_policy(kind: str, _parser: Parser) -> AlterHandler:
     def act(context: Context, user: CatalogObject) -> None:
-        attachments.detach(context, user, kind)
+        policy_attachments.detach(context, user, kind)
 
     return act
 
@@ -118,29 +608,35 @@ TYPE = ObjectType(
     ),
     parameters=USER_PARAMETERS,
     access=AccessRules(
-        grantable=frozenset({"MONITOR", "IMPERSONATE", _access_tokens.PRIVILEGE}),
+        grantable=frozenset({"MONITOR", "IMPERSONATE", credentials.PRIVILEGE}),
         show_parameters=OWNERSHIP,
         self_settings=frozenset({*_SESSION_DEFAULTS, *SESSION_PARAMETERS, *STORED_SESSION_PARAMETERS}),
         visible_to_all=True,
     ),
     actions=(
         *(AlterAction(words, unsupported_syntax(words)) for words in _UNSUPPORTED_ACTIONS),
-        *(AlterAction(f"SET {kind}", partial(_parse_attach_policy, kind), None) for kind in attachments.POLICY_KINDS),
-        *(AlterAction(f"UNSET {kind}", partial(_parse_detach_policy, kind), None) for kind in attachments.POLICY_KINDS),
-        *_access_tokens.ACTIONS,
+        *(
+            AlterAction(f"SET {kind}", partial(_parse_attach_policy, kind), None)
+            for kind in policy_attachments.POLICY_KINDS
+        ),
+        *(
+            AlterAction(f"UNSET {kind}", partial(_parse_detach_policy, kind), None)
+            for kind in policy_attachments.POLICY_KINDS
+        ),
+        *credentials.ACTIONS,
         AlterAction("ABORT ALL QUERIES", _abort_all_queries),
         AlterAction("ADD DELEGATED", partial(_parse_delegation, "TO")),
         AlterAction("REMOVE DELEGATED", partial(_parse_delegation, "FROM")),
     ),
     show=SHOW,
     extra_shows=(
-        ("USER PROGRAMMATIC ACCESS TOKENS", _access_tokens.parse_show_tokens),
-        ("USER PATS", _access_tokens.parse_show_tokens),
+        ("USER PROGRAMMATIC ACCESS TOKENS", credentials.parse_show_tokens),
+        ("USER PATS", credentials.parse_show_tokens),
         ("USER WORKLOAD IDENTITY AUTHENTICATION METHODS", parse_show_workloads),
     ),
     describe=describe,
     lifecycle=LifecycleHooks(
         normalize=normalize_user,
-        before_drop=records.revoke_all,
+        before_drop=privileges.revoke_all,
     ),
 )

@@ -6,8 +6,8 @@ https://docs.snowflake.com/en/user-guide/tables-clustering-keys
 from dataclasses import replace
 from typing import Any
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, CustomClause, PropertyValues
+from freehold_devstack.snowflake.catalog.grammar import CustomClause, PropertyValues
+from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import columns_of, find_column, to_output_columns
 from freehold_devstack.snowflake.sql import errors

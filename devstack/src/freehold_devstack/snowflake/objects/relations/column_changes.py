@@ -3,15 +3,11 @@
 https://docs.snowflake.com/en/sql-reference/sql/alter-table
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context, Statement, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.clustering import clustered_columns
 from freehold_devstack.snowflake.objects.relations.column_definitions import (
@@ -35,20 +31,18 @@ from freehold_devstack.snowflake.objects.relations.columns import (
     with_column,
     with_columns,
 )
-from freehold_devstack.snowflake.objects.relations.constraint_ddl import (
+from freehold_devstack.snowflake.objects.relations.constraints import (
+    CHECK,
+    PRIMARY_KEY,
+    add_constraints,
     check_addable,
+    constraints_of,
+    drop_constraints,
     parse_constraint_addition,
     parse_constraint_change,
     parse_constraint_removal,
     parse_constraint_renaming,
     parse_drop_behavior,
-)
-from freehold_devstack.snowflake.objects.relations.constraints import (
-    CHECK,
-    PRIMARY_KEY,
-    add_constraints,
-    constraints_of,
-    drop_constraints,
     referencing_keys,
     with_constraint,
     with_renamed_column,
@@ -378,7 +372,7 @@ class CommentOnColumn:
         return alter_columns([(self.name[-1], set_comment(self.text))], owner_only=True)(context, relation) or DONE
 
 
-def parse_comment_on_column(parser: Parser, *, if_exists: bool) -> Statement:
+def parse_comment_on_column(parser: Parser, if_exists: bool) -> Statement:
     """Parse the rest of COMMENT ON COLUMN."""
     name = parser.name(parts=4)
     if len(name) == 1:

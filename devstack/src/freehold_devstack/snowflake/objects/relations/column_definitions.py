@@ -7,8 +7,8 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import PropertyValues
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations import columns as columns_module
 from freehold_devstack.snowflake.objects.relations import constraints as constraints_module
@@ -21,8 +21,7 @@ from freehold_devstack.snowflake.objects.relations.columns import (
     find_column,
     to_output_columns,
 )
-from freehold_devstack.snowflake.objects.relations.constraint_ddl import parse_constraint
-from freehold_devstack.snowflake.objects.relations.constraints import CONSTRAINTS, Constraint
+from freehold_devstack.snowflake.objects.relations.constraints import CONSTRAINTS, Constraint, parse_constraint
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import BodyOrigin, Expression, parse_expression
 from freehold_devstack.snowflake.sql.datatypes import DataType, parse_data_type

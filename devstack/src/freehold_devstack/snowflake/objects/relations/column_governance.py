@@ -6,7 +6,7 @@ https://docs.snowflake.com/en/user-guide/security-column-intro
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.catalog.tags import add_tag_values, parse_tags, remove_tag_values
 from freehold_devstack.snowflake.objects.relations.columns import (
@@ -19,9 +19,14 @@ from freehold_devstack.snowflake.objects.relations.columns import (
     parse_column_names,
     with_columns,
 )
-from freehold_devstack.snowflake.objects.relations.other_policies import PROJECTION_POLICY, with_renamed_keys
-from freehold_devstack.snowflake.objects.relations.policy_rules import require_apply, resolve_applicable_policy
-from freehold_devstack.snowflake.objects.relations.row_access import row_access_columns, with_renamed_arguments
+from freehold_devstack.snowflake.objects.relations.policies import (
+    PROJECTION_POLICY,
+    require_apply,
+    resolve_applicable_policy,
+    row_access_columns,
+    with_renamed_arguments,
+    with_renamed_keys,
+)
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.statements.ddl import parse_names

@@ -5,7 +5,7 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import lru_cache
 from typing import Any
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.catalog.tags import TagValues
 from freehold_devstack.snowflake.sql import errors

@@ -6,7 +6,7 @@ https://docs.snowflake.com/en/sql-reference/sql/create-table#create-or-alter-tab
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.column_changes import append_columns, remove_columns
 from freehold_devstack.snowflake.objects.relations.column_definitions import ColumnDefinition, resolve_columns
@@ -19,7 +19,7 @@ from freehold_devstack.snowflake.objects.relations.constraints import (
     constraints_of,
     drop_constraints,
 )
-from freehold_devstack.snowflake.objects.relations.row_access import ROW_ACCESS_POLICY
+from freehold_devstack.snowflake.objects.relations.policies import ROW_ACCESS_POLICY
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import check_type_change
 

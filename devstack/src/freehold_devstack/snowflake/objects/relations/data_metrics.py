@@ -9,14 +9,13 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler
+from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import columns_of, find_column
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name, name_from_string
 from freehold_devstack.snowflake.sql.schedules import check_schedule, interval_seconds
-from freehold_devstack.snowflake.sql.values import Value
+from freehold_devstack.snowflake.sql.values import Scalar, Value
 from freehold_devstack.snowflake.statements.functions import TableFunction, register
 
 SCHEDULE = "DATA_METRIC_SCHEDULE"
@@ -96,10 +95,10 @@ VIEW_ACTIONS = (
 """ALTER VIEW actions for data metric functions."""
 
 
-def schedule_row(view: CatalogObject) -> tuple[str, ...]:
-    """Return the only row of SHOW PARAMETERS for a view."""
+def parameter_rows(view: CatalogObject) -> list[tuple[Scalar, ...]]:
+    """Return the rows of SHOW PARAMETERS for a view, which has only the schedule."""
     value = str(view.properties.get(SCHEDULE) or "")
-    return SCHEDULE, value, "", "TABLE" if value else "", "when data metric functions run", "STRING"
+    return [(SCHEDULE, value, "", "TABLE" if value else "", "schedule of data metric functions", "STRING")]
 
 
 def _reference_rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:

@@ -8,8 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from itertools import islice
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of, format_default
 from freehold_devstack.snowflake.objects.relations.constraints import (
@@ -22,8 +21,7 @@ from freehold_devstack.snowflake.objects.relations.constraints import (
 )
 from freehold_devstack.snowflake.sql.datatypes import DataType
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name
-from freehold_devstack.snowflake.sql.results import ResultColumn as ResultColumn
-from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
+from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, number, text, timestamp
 from freehold_devstack.snowflake.sql.values import Scalar
 from freehold_devstack.snowflake.statements.listing import ROW_LIMIT, ShowScope, compile_like, objects_in, resolve_scope
 

@@ -8,9 +8,14 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import MILLISECONDS_PER_MINUTE, Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.catalog.model import (
+    MILLISECONDS_PER_MINUTE,
+    AlterAction,
+    AlterHandler,
+    Context,
+    Statement,
+    StatementForm,
+)
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of, find_column
 from freehold_devstack.snowflake.sql import errors

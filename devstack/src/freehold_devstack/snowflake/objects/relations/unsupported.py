@@ -1,6 +1,7 @@
 """Documented table and view syntax that is not emulated. It is rejected as unsupported, not as unknown."""
 
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, CustomClause, unsupported_syntax
+from freehold_devstack.snowflake.catalog.grammar import CustomClause, unsupported_syntax
+from freehold_devstack.snowflake.catalog.model import AlterAction
 from freehold_devstack.snowflake.sql.parser import phrases
 
 _PROPERTIES = phrases("ERROR_LOGGING, ICEBERG_DEFAULT_DDL_COLLATION, ROW_TIMESTAMP")

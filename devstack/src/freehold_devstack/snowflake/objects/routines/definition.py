@@ -2,15 +2,8 @@
 
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
-    AlterAction,
-    AlterHandler,
-    Clause,
-    CustomClause,
-    ObjectProperty,
-    PropertyValues,
-)
+from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.routines.languages import (
     JAVASCRIPT,
@@ -23,7 +16,7 @@ from freehold_devstack.snowflake.objects.routines.languages import (
     check_types,
     parse_language,
 )
-from freehold_devstack.snowflake.objects.routines.python_handlers import check_handler
+from freehold_devstack.snowflake.objects.routines.python import check_handler
 from freehold_devstack.snowflake.objects.routines.signature import (
     ReturnType,
     SignatureArgument,

@@ -3,12 +3,11 @@
 import json
 from collections.abc import Iterator, Sequence
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import ShowColumn
+from freehold_devstack.snowflake.catalog.model import Context, ShowColumn
 from freehold_devstack.snowflake.catalog.show_columns import CREATED_ON, NAME, property_getter
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
 from freehold_devstack.snowflake.objects.routines.languages import PYTHON, SQL
-from freehold_devstack.snowflake.objects.routines.python_packages import resolve_packages
+from freehold_devstack.snowflake.objects.routines.python import resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import arguments_of, returns_of
 from freehold_devstack.snowflake.sql.parser import format_identifier, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text

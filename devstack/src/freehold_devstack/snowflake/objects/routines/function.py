@@ -1,13 +1,7 @@
 """FUNCTION: https://docs.snowflake.com/en/sql-reference/sql/create-function and related pages."""
 
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
-    LifecycleHooks,
-    ObjectType,
-    ShowColumn,
-    ShowGrammar,
-)
+from freehold_devstack.snowflake.catalog.model import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.catalog.show_columns import property_getter
 from freehold_devstack.snowflake.objects.routines.definition import (
     ACTIONS,

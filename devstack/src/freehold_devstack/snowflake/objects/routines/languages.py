@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import PropertyValues
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
-from freehold_devstack.snowflake.objects.routines.python_packages import SNOWPARK, package_name, resolve_packages
+from freehold_devstack.snowflake.objects.routines.python import SNOWPARK, package_name, resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import DataType

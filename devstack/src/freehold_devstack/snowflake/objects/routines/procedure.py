@@ -1,7 +1,7 @@
 """PROCEDURE: https://docs.snowflake.com/en/sql-reference/sql/create-procedure and related pages."""
 
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, PropertyValues
-from freehold_devstack.snowflake.catalog.object_type import AccessRules, LifecycleHooks, ObjectType, ShowGrammar
+from freehold_devstack.snowflake.catalog.model import AccessRules, LifecycleHooks, ObjectType, ShowGrammar
 from freehold_devstack.snowflake.objects.routines.definition import (
     ACTIONS,
     BLOCK,

@@ -6,8 +6,17 @@ from dataclasses import replace
 from functools import partial
 from ipaddress import IPv4Network
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, ObjectProperty
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
+from freehold_devstack.snowflake.catalog.model import (
+    AccessRules,
+    AlterAction,
+    AlterHandler,
+    Context,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.catalog.network_access import (
     IP_LISTS,
     NETWORK_POLICY_PARAMETER,
@@ -17,13 +26,6 @@ from freehold_devstack.snowflake.catalog.network_access import (
     is_network,
     list_property,
     policy_rules,
-)
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
-    LifecycleHooks,
-    ObjectType,
-    ShowColumn,
-    ShowGrammar,
 )
 from freehold_devstack.snowflake.catalog.show_columns import COMMENT, CREATED_ON, NAME
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings, as_tuple

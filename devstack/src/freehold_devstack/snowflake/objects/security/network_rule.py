@@ -6,16 +6,16 @@ from dataclasses import replace
 from functools import partial
 from ipaddress import IPv4Network, IPv6Network
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
-from freehold_devstack.snowflake.catalog.network_access import is_network, policies_using, rule_values
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
     ShowGrammar,
 )
+from freehold_devstack.snowflake.catalog.network_access import is_network, policies_using, rule_values
 from freehold_devstack.snowflake.catalog.show_columns import (
     COMMENT,
     CREATED_ON,

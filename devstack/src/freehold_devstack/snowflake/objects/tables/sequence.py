@@ -4,18 +4,13 @@ import re
 from dataclasses import replace
 from functools import partial
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import (
+from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.catalog.model import (
+    AccessRules,
     AlterAction,
     AlterHandler,
-    Clause,
-    CustomClause,
-    ObjectProperty,
-    PropertyValues,
-)
-from freehold_devstack.snowflake.catalog.object_type import (
-    AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,

@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import Clause, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
     CloneRules,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -29,8 +29,7 @@ from freehold_devstack.snowflake.objects.relations import (
     clustering,
     column_changes,
     listings,
-    other_policies,
-    row_access,
+    policies,
     search_optimization,
     unsupported,
 )
@@ -70,7 +69,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         check_collation(str(draft.parameters["DEFAULT_DDL_COLLATION"]))
     if "OR ALTER" in given:
         check_create_or_alter(draft, given)
-    other_policies.check_policies_exist(context, draft)
+    policies.check_policies_exist(context, draft)
     existing = context.catalog.get(draft.id)
     if COLUMNS in given and existing is not None:
         if "CHANGE_TRACKING" not in given:
@@ -98,7 +97,7 @@ def _build_from_columns(context: Context, draft: CatalogObject) -> CatalogObject
     """Build a new table from the declared columns, constraints and policies."""
     constraints = constraints_of(draft)
     table = with_columns(draft, resolve_columns(context, draft, columns_of(draft)))
-    table = row_access.attach_declared_policy(context, table)
+    table = policies.attach_declared_policy(context, table)
     return add_constraints(context, replace(table, properties={**table.properties, CONSTRAINTS: None}), constraints)
 
 
@@ -221,7 +220,7 @@ TYPE = ObjectType(
     container="SCHEMA",
     modifiers=(Clause("TRANSIENT", "TRANSIENT"), *TEMPORARY_MODIFIERS),
     signature=parse_signature,
-    clauses=(clustering.CLAUSE, *row_access.CLAUSES, *other_policies.CLAUSES, *unsupported.TABLE_CLAUSES),
+    clauses=(clustering.CLAUSE, *policies.TABLE_CLAUSES, *unsupported.TABLE_CLAUSES),
     properties=(
         ObjectProperty("COMMENT", Text(), default="", unset=""),
         ObjectProperty("CHANGE_TRACKING", Boolean(), default=False, unset=False),
@@ -235,14 +234,14 @@ TYPE = ObjectType(
     actions=(
         *column_changes.actions(_row_count),
         *clustering.ACTIONS,
-        *row_access.ACTIONS,
+        *policies.TABLE_ACTIONS,
         *search_optimization.ACTIONS,
-        *other_policies.ACTIONS,
         *unsupported.TABLE_ACTIONS,
     ),
     show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, history=True, starts_with=True, limit=True),
     extra_shows=listings.SHOWS,
     extra_describes=search_optimization.DESCRIBES,
+    extra_comments=(("COLUMN", column_changes.parse_comment_on_column),),
     describe=_describe,
     describe_forms=(("TYPE = COLUMNS", _describe), ("TYPE = STAGE", _describe_stage)),
     relation=True,

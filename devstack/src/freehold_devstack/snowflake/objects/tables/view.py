@@ -5,18 +5,18 @@ from dataclasses import replace
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import (
-    AlterAction,
-    AlterHandler,
     Clause,
     CustomClause,
     ObjectProperty,
     PropertyValues,
     UnsetForbidden,
 )
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    AlterAction,
+    AlterHandler,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -32,7 +32,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     SCHEMA_NAME,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.objects.relations import data_metrics, other_policies, row_access, unsupported
+from freehold_devstack.snowflake.objects.relations import data_metrics, policies, unsupported
 from freehold_devstack.snowflake.objects.relations.column_changes import alter_columns
 from freehold_devstack.snowflake.objects.relations.column_governance import (
     ColumnChange,
@@ -51,7 +51,7 @@ from freehold_devstack.snowflake.objects.relations.columns import (
     to_output_columns,
     with_columns,
 )
-from freehold_devstack.snowflake.objects.routines.calls import check_function_call
+from freehold_devstack.snowflake.objects.routines.sql_bodies import check_function_call
 from freehold_devstack.snowflake.objects.tables.table import TABLE_PRIVILEGES, TEMPORARY_MODIFIERS
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import BodyOrigin, OutputColumn, Query, parse_query
@@ -180,13 +180,13 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         return _apply_alter(context, draft, given)
     if "OR ALTER" in given:
         _check_create_or_alter(draft, given)
-    other_policies.check_policies_exist(context, draft)
+    policies.check_policies_exist(context, draft)
     columns = _build_columns(context, draft, _query_outputs(context, draft, _resolve_sources(context, draft)))
     _check_function_calls(context, draft)
     check_unique(column.name for column in columns)
     if existing is not None:
         return _apply_create_or_alter(existing, draft, columns, given)
-    return row_access.attach_declared_policy(
+    return policies.attach_declared_policy(
         context, with_columns(draft, attach_governance(context, draft, columns, columns))
     )
 
@@ -194,7 +194,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
 def _check_create_or_alter(draft: CatalogObject, given: frozenset[str]) -> None:
     """Reject policies and tags in CREATE OR ALTER VIEW, even if the view is new."""
     attached = any(column.masking_policy or column.tagging for column in columns_of(draft))
-    if attached or row_access.ROW_ACCESS_POLICY in given:
+    if attached or policies.ROW_ACCESS_POLICY in given:
         raise errors.unsupported("CREATE OR ALTER VIEW with a policy or a tag")
 
 
@@ -327,8 +327,7 @@ TYPE = ObjectType(
     signature=_parse_columns,
     clauses=(
         CustomClause(_QUERY, _parse_query),
-        *row_access.CLAUSES,
-        *other_policies.VIEW_CLAUSES,
+        *policies.VIEW_CLAUSES,
         *unsupported.VIEW_CLAUSES,
     ),
     required=(_QUERY,),
@@ -345,13 +344,13 @@ TYPE = ObjectType(
         _secure_action("UNSET SECURE", secure=False),
         AlterAction("ALTER", _parse_column_changes, None),
         AlterAction("MODIFY", _parse_column_changes, None),
-        *row_access.ACTIONS,
-        *other_policies.VIEW_ACTIONS,
+        *policies.VIEW_ACTIONS,
         *data_metrics.VIEW_ACTIONS,
         *unsupported.VIEW_ACTIONS,
     ),
     show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, starts_with=True, limit=True),
     describe=_describe,
+    table_parameters=data_metrics.parameter_rows,
     relation=True,
     or_alter=True,
     copies_grants=True,

@@ -5,7 +5,7 @@ The text is stored verbatim. It is parsed only to find its references and result
 
 from freehold_devstack.snowflake.sql.bodies.expressions import Expression, parse_expression
 from freehold_devstack.snowflake.sql.bodies.outputs import OutputColumn, Relations
+from freehold_devstack.snowflake.sql.bodies.parsing import BodyOrigin
 from freehold_devstack.snowflake.sql.bodies.queries import Query, parse_query
-from freehold_devstack.snowflake.sql.bodies.reading import BodyOrigin
 
 __all__ = ["BodyOrigin", "Expression", "OutputColumn", "Query", "Relations", "parse_expression", "parse_query"]

@@ -7,7 +7,7 @@ from functools import lru_cache
 from sqlglot import exp
 
 from freehold_devstack.snowflake.sql.bodies.outputs import OutputColumn, Relations, infer_outputs
-from freehold_devstack.snowflake.sql.bodies.reading import (
+from freehold_devstack.snowflake.sql.bodies.parsing import (
     DEFAULT_ORIGIN,
     DIALECT,
     BodyOrigin,

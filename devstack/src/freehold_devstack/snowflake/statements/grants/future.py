@@ -4,15 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import phrases
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet
 from freehold_devstack.snowflake.statements.grants import shares
-from freehold_devstack.snowflake.statements.grants.forms import grant_form, revoke_form
-from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, SHARE, USER, Grantee
 from freehold_devstack.snowflake.statements.grants.privileges import (
     READ,
     USAGE,
@@ -22,7 +19,15 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     default_grantor,
     manages_grants,
 )
-from freehold_devstack.snowflake.statements.grants.securables import FutureObjects
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    SHARE,
+    USER,
+    FutureObjects,
+    Grantee,
+    grant_form,
+    revoke_form,
+)
 
 _NO_FUTURE_GRANTS = frozenset(
     phrases("""

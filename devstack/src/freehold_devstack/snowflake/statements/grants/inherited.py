@@ -4,14 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
 from freehold_devstack.snowflake.catalog.store import Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet
-from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, ROLE, Grantee, parse_grantee
 from freehold_devstack.snowflake.statements.grants.privileges import (
     check_grantee,
     check_kind,
@@ -19,7 +16,14 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     manages_grants,
     parse_privileges,
 )
-from freehold_devstack.snowflake.statements.grants.securables import AllObjects, parse_securable
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    ROLE,
+    AllObjects,
+    Grantee,
+    parse_grantee,
+    parse_securable,
+)
 
 _PREPOSITIONS = {"GRANT": "TO", "REVOKE": "FROM"}
 

@@ -3,8 +3,7 @@
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import ROLE_KINDS, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
@@ -16,13 +15,16 @@ from freehold_devstack.snowflake.statements.grants.future import (
     find_future_grants,
     may_grant_future,
 )
-from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, ROLE, SHARE, Grantee
 from freehold_devstack.snowflake.statements.grants.privileges import managed_schema, manages_grants
-from freehold_devstack.snowflake.statements.grants.securables import (
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    ROLE,
+    SHARE,
     AccountSecurable,
     AllObjects,
     ExistingSecurable,
     FutureObjects,
+    Grantee,
     Securable,
 )
 

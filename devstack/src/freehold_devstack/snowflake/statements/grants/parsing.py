@@ -1,25 +1,25 @@
 """Parsers for GRANT and REVOKE."""
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.object_type import Statement
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Statement, TypeRegistry
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser
+from freehold_devstack.snowflake.statements.grants.existing import GrantPrivileges, RevokePrivileges
 from freehold_devstack.snowflake.statements.grants.future import GrantFuture, RevokeFuture
-from freehold_devstack.snowflake.statements.grants.grantees import (
-    DATABASE_ROLE,
-    ROLE,
-    SHARE,
-    USER,
-    Grantee,
-    parse_grantee,
-)
-from freehold_devstack.snowflake.statements.grants.granting import GrantPrivileges, RevokePrivileges
 from freehold_devstack.snowflake.statements.grants.inherited import parse_inherited
 from freehold_devstack.snowflake.statements.grants.ownership import GrantOwnership, RevokeOwnership
 from freehold_devstack.snowflake.statements.grants.privileges import IMPORTED, check_kind, parse_privileges
 from freehold_devstack.snowflake.statements.grants.roles import GrantRole, RevokeRole
-from freehold_devstack.snowflake.statements.grants.securables import FutureObjects, parse_securable
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    ROLE,
+    SHARE,
+    USER,
+    FutureObjects,
+    Grantee,
+    parse_grantee,
+    parse_securable,
+)
 
 
 def parse_grant(parser: Parser, types: TypeRegistry) -> Statement:

@@ -3,14 +3,13 @@
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.access import SYSTEM_ROLE_GRANTS
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import PUBLIC, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
-from freehold_devstack.snowflake.statements.grants import records, shares
-from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, ROLE, SHARE, Grantee
+from freehold_devstack.snowflake.statements.grants import privileges, shares
 from freehold_devstack.snowflake.statements.grants.privileges import USAGE, find_grantor, revocable_grants
+from freehold_devstack.snowflake.statements.grants.targets import DATABASE_ROLE, ROLE, SHARE, Grantee
 
 
 def _resolve_granted_role(context: Context, role: Grantee, verb: str) -> CatalogObject:
@@ -48,7 +47,7 @@ class GrantRole:
             raise context.insufficient("OWNERSHIP", role)
         self._check(context, role, grantee)
         grant = Grant(USAGE, role.id, grantee.id, grantor_id, context.now, grant_option=self.grant_option)
-        records.add_grant(context, grant)
+        privileges.add_grant(context, grant)
         return DONE
 
     def _check(self, context: Context, role: CatalogObject, grantee: CatalogObject) -> None:
@@ -91,7 +90,7 @@ class RevokeRole:
         to_revoke = revocable_grants(context, role, grants)
         if not to_revoke and find_grantor(context, role, USAGE) is None:
             raise context.insufficient("OWNERSHIP", role)
-        counts = records.revoke_grants(context, role, to_revoke, option_only=self.option_only, cascade=self.cascade)
+        counts = privileges.revoke_grants(context, role, to_revoke, option_only=self.option_only, cascade=self.cascade)
         if counts.skipped:
             raise errors.dependents_skipped(counts.revoked, counts.skipped)
         return DONE

@@ -5,12 +5,17 @@ https://docs.snowflake.com/en/sql-reference/sql/grant-privilege-share, grant-dat
 
 from collections.abc import Mapping, Sequence
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.statements.grants.grantees import DATABASE_ROLE, SHARE
 from freehold_devstack.snowflake.statements.grants.privileges import REFERENCE_USAGE, USAGE, manages_grants
-from freehold_devstack.snowflake.statements.grants.securables import AllObjects, ExistingSecurable, GrantScope
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    SHARE,
+    AllObjects,
+    ExistingSecurable,
+    GrantScope,
+)
 
 ORIGIN = "ORIGIN"
 """Database property that holds the source share, as ORGANIZATION.ACCOUNT.SHARE."""

@@ -8,9 +8,7 @@ from dataclasses import dataclass
 from itertools import filterfalse
 
 from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, PUBLIC_DATABASE_ROLES
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
 from freehold_devstack.snowflake.catalog.store import PUBLIC, ROLE_KINDS, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
@@ -18,14 +16,6 @@ from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, tex
 from freehold_devstack.snowflake.sql.unsupported import UNIMPLEMENTED_TYPES
 from freehold_devstack.snowflake.sql.values import Scalar
 from freehold_devstack.snowflake.statements.ddl import parse_name, parse_target, parse_type
-from freehold_devstack.snowflake.statements.grants.grantees import (
-    DATABASE_ROLE,
-    ROLE,
-    SHARE,
-    USER,
-    Grantee,
-    parse_grantee,
-)
 from freehold_devstack.snowflake.statements.grants.inherited import inherited_grants_enabled, is_inherited
 from freehold_devstack.snowflake.statements.grants.privileges import (
     REFERENCE_USAGE,
@@ -33,13 +23,19 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     managed_schema,
     manages_grants,
 )
-from freehold_devstack.snowflake.statements.grants.securables import (
+from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
+from freehold_devstack.snowflake.statements.grants.targets import (
+    DATABASE_ROLE,
+    ROLE,
+    SHARE,
+    USER,
     AccountSecurable,
+    Grantee,
     GrantScope,
     ObjectSecurable,
     at_kind,
+    parse_grantee,
 )
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
 
 UNQUALIFIED_GRANTEES_BUNDLE = "2026_06"
 """From this bundle on, SHOW GRANTS OF DATABASE ROLE omits the database from grantees that are database roles."""

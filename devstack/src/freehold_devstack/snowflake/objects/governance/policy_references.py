@@ -6,13 +6,13 @@ https://docs.snowflake.com/en/sql-reference/functions/policy_references
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.network_access import attached_policy, attachment_targets
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.catalog.tags import associations, tag_policy_ids
-from freehold_devstack.snowflake.objects.governance._policies import attachments, policy_arguments, relations
+from freehold_devstack.snowflake.objects.governance.policies import attachments, policy_arguments, relations
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of
-from freehold_devstack.snowflake.objects.relations.other_policies import PROJECTION_POLICY, attached_policies
+from freehold_devstack.snowflake.objects.relations.policies import PROJECTION_POLICY, attached_policies
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, format_name, name_from_string
 from freehold_devstack.snowflake.statements.functions import TableFunction

@@ -1,6 +1,6 @@
 """Attaching and detaching account and user policies. The emulator cannot create these policies, so both fail."""
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name

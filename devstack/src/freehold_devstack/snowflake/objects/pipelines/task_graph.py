@@ -1,10 +1,4 @@
-"""Task graphs: links between tasks, the restrictions they impose, and unlinking.
-
-A graph has one schema and one owner, and tasks cannot be renamed. A link is therefore stored as the other task's name.
-A link to a task with another owner is ignored.
-
-https://docs.snowflake.com/en/user-guide/tasks-graphs
-"""
+"""Task graphs: links between tasks, the restrictions they impose, and unlinking."""
 
 import json
 from collections import defaultdict, deque
@@ -12,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 
-from freehold_devstack.snowflake.catalog.context import Context
 from freehold_devstack.snowflake.catalog.grammar import PropertyValues
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError

@@ -1,11 +1,10 @@
-"""Targets of a GRANT: the account, one object, or all or future objects of a kind in a container."""
+"""The parts of a GRANT or REVOKE statement: securables, grantees and the normalized form."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.access import ACCOUNT_PRIVILEGES
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import ObjectType
-from freehold_devstack.snowflake.catalog.object_types import TypeRegistry
+from freehold_devstack.snowflake.catalog.model import Context, ObjectType, StatementForm, TypeRegistry
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import KeywordTable, Name, Parser, format_name
@@ -184,3 +183,69 @@ def _parse_bulk(
         return object_type, AccountScope()
     container = types[parser.expect_one_of(*kinds)]
     return object_type, GrantScope(container, parse_name(parser, container, types))
+
+
+ROLE, DATABASE_ROLE, USER, SHARE = "ROLE", "DATABASE ROLE", "USER", "SHARE"
+KINDS = (DATABASE_ROLE, ROLE, USER, SHARE)
+
+
+@dataclass(frozen=True)
+class Grantee:
+    """An unresolved reference to a role, user or share."""
+
+    kind: str
+    name: Name
+
+    def __str__(self) -> str:
+        return f"{self.kind} {format_name(self.name)}"
+
+    def resolve(self, context: Context, verb: str) -> CatalogObject:
+        """Return the grantee object. It need not be visible to the session, but a database role's database must be.
+
+        Raises:
+            SqlError: 002003 if the grantee or its database is missing, 090105 without a current database.
+        """
+        object_type = context.types.get(self.kind)
+        parent = context.catalog.account
+        if object_type is not None:
+            parent = context.container(object_type, self.name, verb)
+        grantee = context.catalog.find(self.kind, self.name[-1], parent.id)
+        if grantee is None:
+            raise context.missing_in(parent, self.kind, self.name[-1])
+        return grantee
+
+
+def parse_grantee(parser: Parser, *kinds: str) -> Grantee:
+    """Parse a grantee kind and name.
+
+    Raises:
+        SqlError: 001003 if the kind is not in `kinds`, 000002 for an application.
+    """
+    if parser.at("APPLICATION"):
+        raise errors.unsupported("GRANT TO APPLICATION")
+    kind = next((kind for kind in KINDS if kind in kinds and parser.accept_phrase(kind)), None)
+    if kind is None:
+        raise parser.unexpected()
+    return Grantee(kind, parser.name(parts=2 if kind == DATABASE_ROLE else 1))
+
+
+_GrantTarget = ExistingSecurable | FutureObjects
+
+
+def _format_privileges_on(privileges: Sequence[str], on: _GrantTarget) -> str:
+    return f"{', '.join(privileges) or 'ALL'} ON {on}"
+
+
+def grant_form(privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, grant_option: bool) -> StatementForm:
+    """Return the form of a GRANT. Empty `privileges` means ALL."""
+    option = " WITH GRANT OPTION" if grant_option else ""
+    return StatementForm("GRANT", "", (), f"{_format_privileges_on(privileges, on)} TO {grantee}{option}")
+
+
+def revoke_form(
+    privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, option_only: bool, cascade: bool
+) -> StatementForm:
+    """Return the form of a REVOKE. Empty `privileges` means ALL."""
+    option = "GRANT OPTION FOR " if option_only else ""
+    suffix = " CASCADE" if cascade else ""
+    return StatementForm("REVOKE", "", (), f"{option}{_format_privileges_on(privileges, on)} FROM {grantee}{suffix}")

@@ -1,18 +1,23 @@
-"""ALTER USER actions and SHOW for programmatic access tokens.
+"""Statements on the credentials of a user: programmatic access tokens and workload identities."""
 
-https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and related pages
-"""
-
+import json
 import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
 from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
-from freehold_devstack.snowflake.catalog.context import MILLISECONDS_PER_DAY, MILLISECONDS_PER_MINUTE, Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, ObjectProperty
-from freehold_devstack.snowflake.catalog.object_type import Statement, StatementForm
-from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
+from freehold_devstack.snowflake.catalog.model import (
+    MILLISECONDS_PER_DAY,
+    MILLISECONDS_PER_MINUTE,
+    AlterAction,
+    AlterHandler,
+    Context,
+    Statement,
+    StatementForm,
+)
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
@@ -249,7 +254,7 @@ ACTIONS = tuple(
 
 # --- SHOW ---
 
-_COLUMNS = (
+_TOKEN_COLUMNS = (
     text("name"), text("user_name"), text("role_restriction"), timestamp("expires_at"), text("status"), text("comment"),
     timestamp("created_on"), text("created_by"), number("mins_to_bypass_network_policy_requirement"),
     text("rotated_to"),
@@ -270,7 +275,7 @@ class ShowTokens:
         user = resolve_user_or_self(context, self.user)
         _require_privilege(context, user)
         tokens = _tokens(context, user)
-        return ResultSet(_COLUMNS, [self._row(context, user, name, tokens[name]) for name in sorted(tokens)])
+        return ResultSet(_TOKEN_COLUMNS, [self._row(context, user, name, tokens[name]) for name in sorted(tokens)])
 
     def _row(self, context: Context, user: CatalogObject, name: str, token: StoredToken) -> tuple[Scalar, ...]:
         expired = _expiry(token) <= context.now
@@ -305,3 +310,56 @@ def parse_for_user(parser: Parser) -> Name:
 
 def parse_show_tokens(parser: Parser) -> Statement:
     return ShowTokens(parse_for_user(parser))
+
+
+_IDENTITY_COLUMNS = (
+    text("name"), text("type"), text("comment"), timestamp("last_used"), timestamp("created_on"),
+    text("additional_info"),
+)  # fmt: skip
+
+
+def _additional_info(identity: Mapping[str, Value]) -> dict[str, object]:
+    """Return the provider-specific fields for the `additional_info` column."""
+    if identity["TYPE"] == "AWS":
+        _, partition, _, _, account, resource = str(identity["ARN"]).split(":", 5)
+        kind, _, name = resource.partition("/")
+        kinds = {"user": "IAM_USER", "role": "IAM_ROLE"}
+        issuer = {"issuer": identity["ISSUER"]} if "ISSUER" in identity else {}
+        return {
+            "iamRole": name,
+            "type": kinds.get(kind, "IAM_ROLE"),
+            "awsAccount": account,
+            "awsPartition": partition,
+            **issuer,
+        }
+    details: dict[str, object] = {name.lower(): identity[name] for name in ("ISSUER", "SUBJECT") if name in identity}
+    if identity["TYPE"] == "OIDC":
+        details["audienceList"] = as_strings(identity.get("OIDC_AUDIENCE_LIST"))
+    return details
+
+
+@dataclass(frozen=True)
+class ShowWorkloads:
+    """SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS [FOR USER <user>]."""
+
+    user: Name = ()
+
+    @property
+    def form(self) -> StatementForm:
+        return StatementForm("SHOW", "USER WORKLOAD IDENTITY AUTHENTICATION METHODS", self.user)
+
+    def execute(self, context: Context) -> ResultSet:
+        user = resolve_user_or_self(context, self.user)
+        if not context.is_self(user):
+            context.require("MONITOR", user)
+        identity = user.properties.get("WORKLOAD_IDENTITY")
+        if not isinstance(identity, Mapping):
+            return ResultSet(_IDENTITY_COLUMNS, [])
+        set_on = user.properties.get("WORKLOAD_IDENTITY_SET_ON")
+        info = json.dumps(_additional_info(identity), separators=(",", ":"))
+        created_on = set_on if isinstance(set_on, int) else user.created_on
+        return ResultSet(_IDENTITY_COLUMNS, [("DEFAULT", str(identity["TYPE"]), None, None, created_on, info)])
+
+
+def parse_show_workloads(parser: Parser) -> Statement:
+    return ShowWorkloads(parse_for_user(parser))

@@ -3,14 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import StatementForm
+from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
-from freehold_devstack.snowflake.statements.grants import records, shares
-from freehold_devstack.snowflake.statements.grants.forms import grant_form, revoke_form
-from freehold_devstack.snowflake.statements.grants.grantees import SHARE, USER, Grantee
+from freehold_devstack.snowflake.statements.grants import privileges, shares
 from freehold_devstack.snowflake.statements.grants.privileges import (
     IMPORTED,
     READ,
@@ -24,7 +21,15 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     is_reserved_to_roles,
     revocable_grants,
 )
-from freehold_devstack.snowflake.statements.grants.securables import AllObjects, ExistingSecurable
+from freehold_devstack.snowflake.statements.grants.targets import (
+    SHARE,
+    USER,
+    AllObjects,
+    ExistingSecurable,
+    Grantee,
+    grant_form,
+    revoke_form,
+)
 
 _NO_BULK_GRANTS = frozenset({"PIPE", "TAG", "MASKING_POLICY"})
 
@@ -104,7 +109,7 @@ class GrantPrivileges(_PrivilegeStatement):
             if grantee.kind == SHARE:
                 shares.check_shareable(context, grantee, obj, privilege)
             grant = Grant(privilege, obj.id, grantee.id, grantor_id, context.now, grant_option=self.grant_option)
-            records.add_grant(context, grant)
+            privileges.add_grant(context, grant)
         return denied
 
 
@@ -127,7 +132,7 @@ class RevokePrivileges(_PrivilegeStatement):
         objects = self.securable.resolve(context, "REVOKE")
         grantee = self.grantee.resolve(context, "REVOKE")
         denied: set[str] = set()
-        outcomes: list[records.RevokeCounts] = []
+        outcomes: list[privileges.RevokeCounts] = []
         permitted = False
         for obj in objects:
             check_imported(context, obj, self.privileges, "Revoke")
@@ -155,14 +160,14 @@ class RevokePrivileges(_PrivilegeStatement):
 
     def _revoke(
         self, context: Context, obj: CatalogObject, grantee: CatalogObject, denied: set[str]
-    ) -> records.RevokeCounts:
+    ) -> privileges.RevokeCounts:
         requested = set(self._effective_privileges(context, obj)) - denied
         held = _held_privileges(context, obj, grantee)
         if obj.kind == "STAGE" and READ in requested and WRITE in held - requested and not self.option_only:
             raise errors.unnumbered("WRITE must be revoked on an internal stage before READ.")
         grants = [grant for grant in _grants_to_grantee(context, obj, grantee) if grant.privilege in requested]
         to_revoke = revocable_grants(context, obj, grants)
-        outcome = records.revoke_grants(context, obj, to_revoke, option_only=self.option_only, cascade=self.cascade)
+        outcome = privileges.revoke_grants(context, obj, to_revoke, option_only=self.option_only, cascade=self.cascade)
         if grantee.kind == SHARE and obj.kind == "DATABASE" and USAGE in requested:
             shares.revoke_database(context, grantee, obj)
         return outcome

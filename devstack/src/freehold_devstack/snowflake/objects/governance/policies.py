@@ -5,10 +5,12 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.grammar import AlterAction, AlterHandler, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.object_type import (
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.catalog.model import (
     AccessRules,
+    AlterAction,
+    AlterHandler,
+    Context,
     LifecycleHooks,
     ObjectType,
     ShowColumn,
@@ -27,7 +29,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.catalog.tags import tag_policy_ids
 from freehold_devstack.snowflake.objects.relations.columns import COLUMNS, read_columns
-from freehold_devstack.snowflake.objects.routines.calls import check_function_call
+from freehold_devstack.snowflake.objects.routines.sql_bodies import check_function_call
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import BodyOrigin, Expression, OutputColumn, parse_expression
 from freehold_devstack.snowflake.sql.datatypes import DataType, data_type, parse_data_type

@@ -6,7 +6,7 @@ https://docs.snowflake.com/en/user-guide/data-share-consumers
 
 from dataclasses import replace
 
-from freehold_devstack.snowflake.catalog.context import Context
+from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.databases.share import consumer_accounts
 from freehold_devstack.snowflake.sql import errors

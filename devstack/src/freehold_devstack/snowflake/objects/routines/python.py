@@ -1,12 +1,81 @@
-"""Checks by CREATE FUNCTION that a Python handler compiles and matches the signature.
-
-A procedure's source is not checked until it is called.
-"""
+"""Python handlers: the available packages, and checks that a handler compiles and matches the signature."""
 
 import ast
+import operator
+import re
+from collections.abc import Callable, Iterable, Mapping
 
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
+
+SNOWPARK = "snowflake-snowpark-python"
+"""Required by every Python procedure."""
+
+_TELEMETRY = "snowflake-telemetry-python"
+"""Snowflake always installs this package."""
+
+_CHANNEL: Mapping[str, tuple[str, ...]] = {
+    "about-time": ("4.2.1",),
+    "absl-py": ("0.12.0", "2.1.0"),
+    "cryptography": ("41.0.3", "43.0.0"),
+    "numpy": ("1.23.5", "1.26.4", "2.2.5"),
+    "pandas": ("1.5.3", "2.0.3", "2.2.3"),
+    "pyyaml": ("6.0.1", "6.0.2"),
+    "requests": ("2.31.0", "2.32.3"),
+    "scikit-learn": ("1.3.0", "1.5.2"),
+    "scipy": ("1.10.1", "1.14.1"),
+    SNOWPARK: ("1.14.0", "1.23.0", "1.40.0"),
+    _TELEMETRY: ("0.5.0",),
+    "spacy": ("2.3.5", "3.7.2"),
+    "xgboost": ("1.5.0", "1.7.3", "2.1.1"),
+}
+"""Versions by package, oldest first."""
+
+_REQUIREMENT_PATTERN = re.compile(
+    r"(?P<name>[A-Za-z0-9._-]+?)(?:(?P<how>==|<=|>=|<|>)(?P<version>\d{1,9}(?:\.\d{1,9})*))?"
+)
+_COMPARISONS: Mapping[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] = {
+    "==": operator.eq,
+    "<=": operator.le,
+    ">=": operator.ge,
+    "<": operator.lt,
+    ">": operator.gt,
+}
+
+
+def package_name(requirement: str) -> str:
+    """Return the package name in a requirement such as `numpy>=1.26`."""
+    match = _REQUIREMENT_PATTERN.fullmatch(requirement)
+    return match["name"].lower() if match else requirement
+
+
+def resolve_packages(requirements: Iterable[str]) -> tuple[str, ...]:
+    """Resolve requirements to `name==version` strings, sorted by name.
+
+    Raises:
+        SqlError: 391525 if the channel cannot satisfy a requirement.
+    """
+    unique = [*dict.fromkeys(requirements)]
+    versions = {requirement: _newest_version(requirement) for requirement in unique}
+    if missing := [requirement for requirement, version in versions.items() if version is None]:
+        raise errors.packages_not_found(missing)
+    installed = {package_name(requirement): version for requirement, version in versions.items()}
+    return tuple(f"{name}=={version}" for name, version in sorted({_TELEMETRY: "0.5.0", **installed}.items()))
+
+
+def _newest_version(requirement: str) -> str | None:
+    """Return the newest version that satisfies the requirement, or None."""
+    match = _REQUIREMENT_PATTERN.fullmatch(requirement)
+    versions = _CHANNEL.get(package_name(requirement), ())
+    if match is None or not match["how"]:
+        return versions[-1] if match and versions else None
+    compare, bound = _COMPARISONS[match["how"]], _parse_version(match["version"])
+    return next((version for version in reversed(versions) if compare(_parse_version(version), bound)), None)
+
+
+def _parse_version(version: str) -> tuple[int, ...]:
+    return tuple(map(int, version.split(".")))
+
 
 _AGGREGATE_METHODS = ("accumulate", "merge", "finish")
 

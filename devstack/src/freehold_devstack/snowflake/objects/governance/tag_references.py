@@ -7,8 +7,7 @@ import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog.context import Context
-from freehold_devstack.snowflake.catalog.object_type import ObjectType
+from freehold_devstack.snowflake.catalog.model import Context, ObjectType
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.catalog.tags import TagAssociation, allowed_values, associations, tag_domain
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of, find_column

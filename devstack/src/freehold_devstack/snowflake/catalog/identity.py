@@ -1,0 +1,38 @@
+"""The identity of an emulated account: its names, edition and peers."""
+
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.sql.parser import Name
+
+
+@dataclass(frozen=True)
+class AccountIdentity:
+    """The names and capabilities of an account.
+
+    Attributes:
+        edition: STANDARD, ENTERPRISE or BUSINESS_CRITICAL.
+        listings: (global name, share) of each listing that the account can import.
+        provided: (kind, fully qualified name) of objects that the emulator cannot create but treats as existing.
+        peers: The other accounts of the organization, as ORGANIZATION.ACCOUNT.
+        hints: Whether errors name the missing privilege, as Snowflake does since 2026.
+    """
+
+    organization: str
+    name: str
+    locator: str
+    region: str
+    edition: str = "ENTERPRISE"
+    listings: tuple[tuple[str, str], ...] = ()
+    provided: frozenset[tuple[str, Name]] = frozenset()
+    peers: frozenset[str] = frozenset()
+    hints: bool = True
+
+    @property
+    def qualified(self) -> str:
+        return f"{self.organization}.{self.name}"
+
+    @property
+    def names(self) -> frozenset[str]:
+        """Accepted account identifiers: the locator and ORGANIZATION-NAME, also with hyphens for underscores."""
+        hyphenated = self.name.replace("_", "-")
+        return frozenset({self.locator, f"{self.organization}-{self.name}", f"{self.organization}-{hyphenated}"})

@@ -25,7 +25,7 @@ from freehold.snowflake.planner.state import Absence, ObservedState, ReconcileIn
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.snowflake.managed import claims, delete
 from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements
-from freehold_controllers.snowflake.managed.status import StatusWriter
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
 from tests.reliability.model.machine import ReconcilerMachine, run_machine
 
 _MAX_RUNS = 5000
@@ -85,7 +85,7 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "columns that nobody gave up are dropped": lambda: patch.object(
         _column_diff, "_diff_undeclared", _drop_undeclared_columns
     ),
-    "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _skip_step),
+    "what was sent isn't remembered": lambda: patch.object(ManagedStatusWriter, "track_fields", _skip_step),
 }
 """Patches by description of the injected bug."""
 

@@ -1,18 +1,22 @@
-"""Conversion of reconcile results to conditions, and status updates by server-side apply."""
+"""The status writer of all reconcilers, and the conditions of the Snowflake kinds."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from typing import ClassVar, Generic, Literal, TypeVar
 
 from freehold.api.common import Condition, Status
 from freehold.api.reasons import RETRYABLE, WAITING, Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
-from freehold.kube.conditions import STALLED, build_condition, get_conditions
+from freehold.kube.conditions import STALLED, build_condition, get_conditions, has_condition
+from freehold.kube.events import EventType
 from freehold.kube.objects import Object
+from freehold_controllers.common.context import CommonDependencies
+
+S = TypeVar("S", bound=Status)
 
 READY = "Ready"
 SYNCED = "Synced"
@@ -34,15 +38,108 @@ _ABNORMAL_TRUE = frozenset({DRIFT_DETECTED, DELETE_BLOCKED, STALLED, IN_USE, CIR
 
 @dataclass(frozen=True, slots=True)
 class ConditionUpdate:
-    """The new status, reason and message of a condition."""
+    """The new status, reason and message of a condition.
+
+    Attributes:
+        waiting: The condition is False because work is in progress, not because of a failure.
+    """
 
     status: Literal["True", "False"]
     reason: str
     message: str
+    waiting: bool = False
+
+    @property
+    def is_true(self) -> bool:
+        return self.status == "True"
 
 
 ConditionUpdates = Mapping[str, ConditionUpdate | None]
 """Updates by condition type. None keeps the existing condition. Types that are not listed are removed."""
+
+
+class StatusWriter(Generic[S]):
+    """Writes the status and Events of one resource during one reconcile.
+
+    The status is written only if it changes. Writes raise the same errors as `write`.
+
+    Attributes:
+        resource: The resource as last read or written.
+    """
+
+    leading_conditions: ClassVar[Collection[str]] = (READY, SYNCED)
+    """Condition types that are listed before all others."""
+    normal_reasons: ClassVar[Collection[str]] = ()
+    """Reasons of a blocked reconcile whose Event is not a warning."""
+
+    def __init__(self, deps: CommonDependencies, path: ResourceType, model: type[S], resource: Object) -> None:
+        self.resource = resource
+        self._deps = deps
+        self._path = path
+        self._model = model
+
+    @property
+    def stored(self) -> S:
+        """The status as last read or written."""
+        return parse_status(self._model, self.resource)
+
+    async def report_ready(self, message: str, drift: str = "", **fields: object) -> None:
+        """Set Ready and Synced to True. `drift` describes uncorrected drift, if there is any."""
+        updates = {
+            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
+            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
+            **self.warning_condition(DRIFT_DETECTED, Reason.DRIFT_DETECTED, drift),
+        }
+        await self.write_conditions(updates, **fields)
+
+    async def report_blocked(self, blocked: Blocked, drift: str = "", **fields: object) -> None:
+        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
+        updates = {
+            **blocked_conditions(blocked, self.resource),
+            **self.warning_condition(DRIFT_DETECTED, Reason.DRIFT_DETECTED, drift),
+        }
+        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
+            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
+            type_: EventType = "Normal" if blocked.reason in self.normal_reasons else "Warning"
+            self.record_event(blocked.reason, message, type_=type_)
+        if blocked.plan:
+            fields["plan"] = list(blocked.plan)
+        await self.write_conditions(updates, **fields)
+
+    def warning_condition(self, type_: str, reason: str, message: str) -> ConditionUpdates:
+        """Return the update that sets a warning condition, and record an Event if the message is new.
+
+        An empty message returns no update, which removes the condition.
+        """
+        if not message:
+            return {}
+        if not has_condition(self.resource, message, type=type_):
+            self.record_event(reason, message, type_="Warning")
+        return {type_: ConditionUpdate("True", reason, message)}
+
+    def record_event(self, reason: str, message: str, *, type_: EventType = "Normal") -> None:
+        """Record an Event on the resource."""
+        self._deps.record_event(self.resource, reason, message, type_=type_)
+
+    async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
+        """Write the conditions and other status fields, and mark the current generation as observed."""
+        conditions = merge_conditions(self.resource, updates, self._deps.now, self.leading_conditions)
+        await self.write_fields(observed_generation=self.resource.generation, conditions=conditions, **fields)
+
+    async def write_fields(self, **fields: object) -> None:
+        """Write only these status fields, for example ahead of the action that they describe."""
+        await self._apply(self.stored.model_copy(update=fields))
+
+    async def _apply(self, new: S) -> None:
+        self.resource = await write(self._deps.kube, self._path, self.resource, new, self._deps.manager)
+
+
+def parse_status(model: type[S], resource: Object) -> S:
+    """Parse the status of a resource. Return an empty status if it is invalid, for example after a manual edit."""
+    try:
+        return model.model_validate(resource.status)
+    except ValueError:
+        return model()
 
 
 def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
@@ -84,8 +181,10 @@ def is_healthy(resource: Object) -> bool:
     return healthy and {READY, SYNCED} <= {each.type for each in checked}
 
 
-def merge_conditions(resource: Object, updates: ConditionUpdates, now: datetime) -> list[Condition]:
-    """Apply updates to the resource's current conditions and return the result. `now` is the API server's time."""
+def merge_conditions(
+    resource: Object, updates: ConditionUpdates, now: datetime, leading: Collection[str] = (READY, SYNCED)
+) -> list[Condition]:
+    """Return the updated conditions of a resource, with the `leading` types first. `now` is the API server's time."""
     previous = get_conditions(resource)
     kept = [each for each in previous if each.type in updates and updates[each.type] is None]
     new = [
@@ -101,13 +200,15 @@ def merge_conditions(resource: Object, updates: ConditionUpdates, now: datetime)
         for type_, update in updates.items()
         if update is not None
     ]
-    return sorted((*kept, *new), key=lambda each: (each.type not in (READY, SYNCED), each.type))
+    return sorted((*kept, *new), key=lambda each: (each.type not in leading, each.type))
 
 
 def is_unchanged(resource: Object, status: Status) -> bool:
     """Return True if the resource already has this status."""
-    current = _parse_status(resource, type(status))
-    return current is not None and _serialize(current) == _serialize(status)
+    try:
+        return _serialize(status.model_validate(resource.status)) == _serialize(status)
+    except ValueError:
+        return False
 
 
 async def write(kube: KubeClient, path: ResourceType, resource: Object, status: Status, manager: str) -> Object:
@@ -140,10 +241,3 @@ async def write(kube: KubeClient, path: ResourceType, resource: Object, status: 
 
 def _serialize(status: Status) -> dict[str, object]:
     return status.model_dump(mode="json", by_alias=True, exclude_none=True)
-
-
-def _parse_status(resource: Object, model: type[Status]) -> Status | None:
-    try:
-        return model.model_validate(resource.status)
-    except ValueError:
-        return None

@@ -11,8 +11,9 @@ from freehold.kube.objects import Key, Object
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
 from freehold.postgres.api.common import CLUSTER_CLASSES
 from freehold_controllers.common import finalizers
+from freehold_controllers.common.status import READY, ConditionUpdate
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.status import READY, PostgresConditionUpdate, PostgresStatusWriter
+from freehold_controllers.postgres.status import PostgresStatusWriter
 from freehold_controllers.postgres.watches import list_class_clusters
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result
 
@@ -49,7 +50,7 @@ class ClusterClassReconciler:
             return Result()
         status = PostgresStatusWriter(deps, CLUSTER_CLASSES, PostgresClusterClassStatus, resource)
         ready = _ready_condition(resource)
-        status.set_condition(READY, ready)
+        status.conditions[READY] = ready
         status.update(clusters=len(users), phase=VALID if ready.is_true else INVALID)
         if ready.is_true:
             status.update(converged_generation=resource.generation)
@@ -57,16 +58,16 @@ class ClusterClassReconciler:
             listed = ", ".join(users[:_MAX_LISTED_CLUSTERS])
             message = f"{len(users)} PostgresClusters still use it, and go first: {listed}"
             status.update(phase=DELETING)
-            status.set_condition(READY, PostgresConditionUpdate(is_true=False, reason="InUse", message=message))
+            status.conditions[READY] = ConditionUpdate("False", "InUse", message)
         await status.write()
         return Result()
 
 
-def _ready_condition(resource: Object) -> PostgresConditionUpdate:
+def _ready_condition(resource: Object) -> ConditionUpdate:
     try:
         errors = CLUSTER_CLASS.validate(resource.parsed(PostgresClusterClassSpec))
     except ValidationError as error:
         errors = (f"the manifest can't be used: {format_validation_error(error)}",)
     if errors:
-        return PostgresConditionUpdate(is_true=False, reason="InvalidConfiguration", message="; ".join(errors))
-    return PostgresConditionUpdate(is_true=True, reason="Valid", message="clusters can be of this class")
+        return ConditionUpdate("False", "InvalidConfiguration", "; ".join(errors))
+    return ConditionUpdate("True", "Valid", "clusters can be of this class")

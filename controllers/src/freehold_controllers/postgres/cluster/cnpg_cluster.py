@@ -15,7 +15,6 @@ from freehold_controllers.postgres.children import OperationResult, translate_wr
 from freehold_controllers.postgres.cluster import restore, upgrades
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.cluster.superuser import SECRETS_READY
-from freehold_controllers.postgres.status import PostgresConditionUpdate
 
 PROVISIONED = "Provisioned"
 """Condition type: the CloudNativePG Cluster matches the spec, not counting PostgreSQL parameters."""
@@ -56,10 +55,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError("StorageCannotShrink", "; ".join(errors))
     if (upgrade := _record_upgrade(ctx, result.live)) and upgrade.blocker:
         raise ReconcileError(upgrade.blocker.value, str(upgrade))
-    ctx.status.set_condition(
-        PROVISIONED,
-        PostgresConditionUpdate(is_true=True, reason="ClusterAsDeclared", message="the Cluster is as declared"),
-    )
+    ctx.status.set_true(PROVISIONED, "ClusterAsDeclared", "the Cluster is as declared")
 
 
 async def _require_source(ctx: ClusterReconcileContext) -> None:
@@ -118,10 +114,7 @@ async def apply_parameters(ctx: ClusterReconcileContext) -> None:
         ctx.changed = True
     if plan.conflicts:
         raise ReconcileError("ParametersContested", "; ".join(map(str, plan.conflicts)))
-    ctx.status.set_condition(
-        PARAMETERS_APPLIED,
-        PostgresConditionUpdate(is_true=True, reason="ParametersApplied", message="parameters are as declared"),
-    )
+    ctx.status.set_true(PARAMETERS_APPLIED, "ParametersApplied", "parameters are as declared")
 
 
 def require_owned_cluster(ctx: ClusterReconcileContext) -> Object:

@@ -16,7 +16,6 @@ from freehold_controllers.postgres.cluster.cnpg_cluster import require_owned_clu
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.database.cnpg import CnpgCluster
 from freehold_controllers.postgres.database.primary import PrimaryClient, get_primary_client
-from freehold_controllers.postgres.status import PostgresConditionUpdate
 
 CREDENTIALS_SWEPT = "CredentialsSwept"
 """Condition type, set only on restored clusters."""
@@ -43,9 +42,7 @@ async def sweep_credentials(ctx: ClusterReconcileContext) -> None:
         )
         ctx.status.update(restore=restore.model_copy(update={"credential_sweep": completed_sweep(live.uid)}))
     message = "the roles that came with the data have lost password and log-in"
-    ctx.status.set_condition(
-        CREDENTIALS_SWEPT, PostgresConditionUpdate(is_true=True, reason="UnmanagedRolesSweepDone", message=message)
-    )
+    ctx.status.set_true(CREDENTIALS_SWEPT, "UnmanagedRolesSweepDone", message)
 
 
 async def sweep_roles(primary: PrimaryClient) -> None:

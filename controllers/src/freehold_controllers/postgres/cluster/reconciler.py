@@ -26,12 +26,13 @@ from freehold.postgres.cnpg.ownership import Ownership
 from freehold.postgres.cnpg.phases import ClusterHealth, Phase, PhaseSeverity
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import READY, ConditionUpdate
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.cluster import delete
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.status import AVAILABLE, CONVERGED, PAUSED, READY, PostgresConditionUpdate
+from freehold_controllers.postgres.status import AVAILABLE, CONVERGED, PAUSED
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError
 
 
@@ -79,9 +80,7 @@ class ClusterReconciler:
         try:
             if await delete.finalize_cluster(ctx, self._provisioner):
                 return Result()
-            ctx.status.set_condition(
-                READY, PostgresConditionUpdate(is_true=False, reason="Deleting", message="it is deleted", waiting=True)
-            )
+            ctx.status.conditions[READY] = ConditionUpdate("False", "Deleting", "it is deleted", waiting=True)
         except ReconcileError as error:
             ctx.status.set_error(READY, error)
         await ctx.status.write()
@@ -160,51 +159,51 @@ class ClusterReconciler:
     def _summarize(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
         """Set the phase and the Available, Converged and Ready conditions, and return the cluster's health."""
         status, health = ctx.status, self._provisioner.observe(ctx)
-        status.set_condition(AVAILABLE, _available_condition(health))
+        status.conditions[AVAILABLE] = _available_condition(health)
         unmet = _first_unmet_condition(ctx, self._provisioner.steps)
         if unmet is None and health is not None and health.settled:
             message = "the cluster is as declared"
-            status.set_condition(CONVERGED, PostgresConditionUpdate(is_true=True, reason="Converged", message=message))
+            status.set_true(CONVERGED, "Converged", message)
             status.update(converged_generation=ctx.resource.generation)
         elif unmet is None or (unmet.waiting and health is not None and not health.settled):
             # The cluster's health is more informative than a step that is waiting for it.
-            status.set_condition(CONVERGED, _unsettled_condition(health))
+            status.conditions[CONVERGED] = _unsettled_condition(health)
         else:
-            status.set_condition(CONVERGED, unmet)
+            status.conditions[CONVERGED] = unmet
         ready = _ready_condition(status.conditions[CONVERGED], health)
-        status.set_condition(READY, ready)
+        status.conditions[READY] = ready
         status.update(phase=_compute_phase(ctx, health, converged=status.conditions[CONVERGED].is_true))
         if not ready.is_true and (status.before.phase in (None, Phase.READY)):
             status.update(last_transition_time=self._deps.now.replace(microsecond=0))
         return health
 
 
-def _available_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+def _available_condition(health: ClusterHealth | None) -> ConditionUpdate:
     if health is not None and health.available:
-        return PostgresConditionUpdate(is_true=True, reason="PrimaryHealthy", message="the primary is healthy")
+        return ConditionUpdate("True", "PrimaryHealthy", "the primary is healthy")
     return _unsettled_condition(health)
 
 
-def _unsettled_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+def _unsettled_condition(health: ClusterHealth | None) -> ConditionUpdate:
     if health is None:
         message = "it has no servers yet"
-        return PostgresConditionUpdate(is_true=False, reason="ClusterNotReady", message=message, waiting=True)
+        return ConditionUpdate("False", "ClusterNotReady", message, waiting=True)
     waiting = health.severity is PhaseSeverity.NONE
-    return PostgresConditionUpdate(is_true=False, reason=health.reason, message=health.message, waiting=waiting)
+    return ConditionUpdate("False", health.reason, health.message, waiting=waiting)
 
 
-def _first_unmet_condition(ctx: ClusterReconcileContext, steps: Iterable[str]) -> PostgresConditionUpdate | None:
+def _first_unmet_condition(ctx: ClusterReconcileContext, steps: Iterable[str]) -> ConditionUpdate | None:
     """Return the first failed step condition, else the first waiting one. Roles are reported by their databases."""
     conditions = (ctx.status.conditions.get(type_) for type_ in (CONVERGED, *steps))
     return min((each for each in conditions if each and not each.is_true), key=lambda each: each.waiting, default=None)
 
 
-def _ready_condition(converged: PostgresConditionUpdate, health: ClusterHealth | None) -> PostgresConditionUpdate:
+def _ready_condition(converged: ConditionUpdate, health: ClusterHealth | None) -> ConditionUpdate:
     if health is None or not (converged.is_true or converged.reason == PAUSED):
         return converged
     if not health.available:
         return _unsettled_condition(health)
-    return PostgresConditionUpdate(is_true=True, reason=health.reason, message=converged.message)
+    return ConditionUpdate("True", health.reason, converged.message)
 
 
 def _compute_phase(ctx: ClusterReconcileContext, health: ClusterHealth | None, *, converged: bool) -> Phase:

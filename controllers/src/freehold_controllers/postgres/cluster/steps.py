@@ -20,7 +20,6 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership, translate_write_errors
 from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, require_owned_cluster
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
-from freehold_controllers.postgres.status import PostgresConditionUpdate
 
 POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
 """Conditions."""
@@ -40,9 +39,7 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
             with suppress(NotServed):
                 await ctx.children.delete_if_owned(OBJECT_STORES, ctx.names.object_store, ctx.owner, retained=True)
         message = "nothing is written to object storage, or read from it"
-        ctx.status.set_condition(
-            OBJECT_STORE_READY, PostgresConditionUpdate(is_true=True, reason="ObjectStoreDisabled", message=message)
-        )
+        ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreDisabled", message)
         return
     try:
         await ctx.children.ensure(OBJECT_STORES, desired, backups.OBJECT_STORE_FIELDS, child_ownership(ctx.owner))
@@ -52,10 +49,7 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
             "or have no backups in object storage"
         )
         raise ReconcileError("ObjectStoreNotInstalled", message) from error
-    ctx.status.set_condition(
-        OBJECT_STORE_READY,
-        PostgresConditionUpdate(is_true=True, reason="ObjectStoreConfigured", message="it is as declared"),
-    )
+    ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreConfigured", "it is as declared")
 
 
 async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
@@ -75,9 +69,7 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
         )
     )
     if not enabled:
-        ctx.status.set_condition(
-            POOLER_READY, PostgresConditionUpdate(is_true=True, reason="PoolerDisabled", message="there is none")
-        )
+        ctx.status.set_true(POOLER_READY, "PoolerDisabled", "there is none")
         return
     for each in live_poolers:
         if each.status.get("phase") == "failed":
@@ -86,9 +78,7 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError("PoolerCreating", f"CloudNativePG makes {', '.join(waiting)}", waiting=True)
     if not cluster.certificate_covers_poolers(ctx.desired, live):
         raise ReconcileError("PoolerSANsPending", "the server's certificate doesn't name the poolers yet", waiting=True)
-    ctx.status.set_condition(
-        POOLER_READY, PostgresConditionUpdate(is_true=True, reason="AllInstancesReady", message="all poolers are there")
-    )
+    ctx.status.set_true(POOLER_READY, "AllInstancesReady", "all poolers are there")
 
 
 async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
@@ -113,14 +103,9 @@ async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
         )
         raise ReconcileError("ArchivingFails", message)
     if schedules:
-        ctx.status.set_condition(
-            BACKUP_READY,
-            PostgresConditionUpdate(is_true=True, reason="BackupConfigured", message="backups are scheduled"),
-        )
+        ctx.status.set_true(BACKUP_READY, "BackupConfigured", "backups are scheduled")
     else:
-        ctx.status.set_condition(
-            BACKUP_READY, PostgresConditionUpdate(is_true=True, reason="BackupDisabled", message="none are taken")
-        )
+        ctx.status.set_true(BACKUP_READY, "BackupDisabled", "none are taken")
 
 
 async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
@@ -141,9 +126,7 @@ async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
             "CertificatesPending", "CloudNativePG hasn't made the server's certificate yet", waiting=True
         )
     message = f"ConfigMap {result.live.name} says where the cluster is reached"
-    ctx.status.set_condition(
-        CONFIG_MAPS_READY, PostgresConditionUpdate(is_true=True, reason="ConfigMapReconciled", message=message)
-    )
+    ctx.status.set_true(CONFIG_MAPS_READY, "ConfigMapReconciled", message)
 
 
 async def _ensure_all(
@@ -204,10 +187,7 @@ async def handle_operations(ctx: ClusterReconcileContext) -> None:
             errors.append(error)
     if errors:
         raise ReconcileError.combine(errors)
-    ctx.status.set_condition(
-        REQUESTS_DONE,
-        PostgresConditionUpdate(is_true=True, reason="NothingAsked", message="all that was asked for was begun"),
-    )
+    ctx.status.set_true(REQUESTS_DONE, "NothingAsked", "all that was asked for was begun")
 
 
 async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str | None) -> None:

@@ -8,7 +8,6 @@ from freehold.postgres.cnpg.diff import METADATA, Struct
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
-from freehold_controllers.postgres.status import PostgresConditionUpdate
 
 SECRETS_READY = "SecretsReady"
 
@@ -37,7 +36,4 @@ async def reconcile_superuser_secret(ctx: ClusterReconcileContext) -> None:
         await ctx.children.ensure(SECRETS, desired, _SUPERUSER_SECRET_FIELDS, child_ownership(ctx.owner))
     selector = KeySelector(name=name, key="password")
     ctx.status.update(resources=resources.model_copy(update={"super_user_secret_ref": selector}))
-    ctx.status.set_condition(
-        SECRETS_READY,
-        PostgresConditionUpdate(is_true=True, reason="SuperUserSecretReady", message=f"Secret {name} is there"),
-    )
+    ctx.status.set_true(SECRETS_READY, "SuperUserSecretReady", f"Secret {name} is there")

@@ -2,8 +2,9 @@ from __future__ import annotations
 
 from freehold.postgres.cnpg.phases import Phase
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import READY
 from freehold_controllers.postgres.database.context import DatabaseResource
-from freehold_controllers.postgres.status import CONVERGED, PAUSED, READY, PostgresConditionUpdate
+from freehold_controllers.postgres.status import CONVERGED, PAUSED
 
 CLUSTER_READY, CLAIMED, SECRETS_READY, ROLES_READY = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
 DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
@@ -34,10 +35,7 @@ def summarize_status(resource: DatabaseResource) -> None:
     if unreachable:
         status.set_error(CLUSTER_READY, unreachable)
     else:
-        status.set_condition(
-            CLUSTER_READY,
-            PostgresConditionUpdate(is_true=True, reason="ClusterAvailable", message=f"{resource.cluster.key} answers"),
-        )
+        status.set_true(CLUSTER_READY, "ClusterAvailable", f"{resource.cluster.key} answers")
     errors = [each for type_ in _SUCCESS_REASONS if (each := _set_step_condition(resource, type_))]
     paused = resource.blocked is not None and resource.blocked.reason == PAUSED
     if not paused:
@@ -50,16 +48,11 @@ def summarize_status(resource: DatabaseResource) -> None:
     if error:
         status.set_error(CONVERGED, error)
     else:
-        status.set_condition(
-            CONVERGED, PostgresConditionUpdate(is_true=True, reason="Converged", message="all is as declared")
-        )
+        status.set_true(CONVERGED, "Converged", "all is as declared")
         status.update(converged_generation=obj.generation)
     usable = not (unreachable or obj.deleting) and all(each.status.ready for each in resource.databases)
     if error is None or (paused and usable):
-        status.set_condition(
-            READY,
-            PostgresConditionUpdate(is_true=True, reason="DatabasesAvailable", message="all databases can be used"),
-        )
+        status.set_true(READY, "DatabasesAvailable", "all databases can be used")
         status.update(phase=Phase.READY)
         return
     status.set_error(READY, error)
@@ -83,5 +76,5 @@ def _set_step_condition(resource: DatabaseResource, type_: str) -> ReconcileErro
     declared = [each for each in resource.databases if each.entry]
     if declared and all(type_ in each.passed for each in declared):
         reason, message = _SUCCESS_REASONS[type_]
-        resource.status.set_condition(type_, PostgresConditionUpdate(is_true=True, reason=reason, message=message))
+        resource.status.set_true(type_, reason, message)
     return None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import TypeVar
 
@@ -17,13 +17,12 @@ from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.claims.model import Holder
 from freehold.custom_kind import CustomKind
-from freehold.kube.conditions import has_condition
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import CircuitOpen, ConfigurationError, SnowflakeError
-from freehold_controllers.common import finalizers, status
+from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.common.status import DRIFT_DETECTED, READY, SYNCED, ConditionUpdate
+from freehold_controllers.common.status import StatusWriter
 from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
@@ -36,18 +35,22 @@ _log = logging.getLogger(__name__)
 
 
 class ReconcileContext:
-    """State of one reconcile of a custom kind.
-
-    Attributes:
-        resource: The resource as last read or written.
-    """
+    """State of one reconcile of a custom kind."""
 
     has_bindings = False
 
     def __init__(self, deps: Dependencies, custom_kind: CustomKind, resource: Object) -> None:
         self.deps = deps
         self.custom_kind = custom_kind
-        self.resource = resource
+        model = custom_kind.resource.status
+        if model is None or not issubclass(model, Status):
+            raise TypeError(f"{custom_kind.name} has no status")
+        self.status = StatusWriter(deps, custom_kind.resource.path, model, resource)
+
+    @property
+    def resource(self) -> Object:
+        """The resource as last read or written."""
+        return self.status.resource
 
     @property
     def key(self) -> Key:
@@ -88,7 +91,7 @@ class ReconcileContext:
         """
         deps, path = self.deps, self.custom_kind.resource.path
         if not deps.read_only:
-            self.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)
+            self.status.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)
         return await acquire_claims(deps, self, identities, account_name)
 
     async def release(self) -> None:
@@ -97,53 +100,6 @@ class ReconcileContext:
         for claim in await deps.store.list_by_holder(self.holder):
             await deps.store.delete(claim)
         await finalizers.remove(deps.kube, self.custom_kind.resource.path, self.resource, deps.manager)
-
-    async def report_success(self, message: str, fields: Mapping[str, object], drift: str = "") -> None:
-        """Set Ready and Synced to True.
-
-        Args:
-            fields: Other status fields to set.
-            drift: Description of uncorrected drift. Empty if there is none.
-        """
-        updates: dict[str, ConditionUpdate | None] = {
-            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
-            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
-        }
-        if drift:
-            updates[DRIFT_DETECTED] = ConditionUpdate("True", Reason.DRIFT_DETECTED, drift)
-            if not has_condition(self.resource, drift, type=DRIFT_DETECTED):
-                self.deps.record_event(self.resource, Reason.DRIFT_DETECTED, drift, type_="Warning")
-        await self._write_conditions(updates, fields)
-
-    async def update_status(self, **fields: object) -> None:
-        """Write status fields ahead of the action they describe."""
-        await self._apply_status(fields)
-
-    async def report_blocked(self, blocked: Blocked) -> None:
-        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
-        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
-            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
-            self.deps.record_event(self.resource, blocked.reason, message, type_="Warning")
-        planned = {"plan": list(blocked.plan)} if blocked.plan else {}
-        await self._write_conditions(status.blocked_conditions(blocked, self.resource), planned)
-
-    async def _write_conditions(self, updates: status.ConditionUpdates, fields: Mapping[str, object]) -> None:
-        conditions = status.merge_conditions(self.resource, updates, self.deps.now)
-        await self._apply_status({"observed_generation": self.resource.generation, "conditions": conditions, **fields})
-
-    async def _apply_status(self, fields: Mapping[str, object]) -> None:
-        deps, resource = self.deps, self.custom_kind.resource
-        new = self._current_status().model_copy(update=fields)
-        self.resource = await status.write(deps.kube, resource.path, self.resource, new, deps.manager)
-
-    def _current_status(self) -> Status:
-        model = self.custom_kind.resource.status
-        if model is None or not issubclass(model, Status):
-            raise TypeError(f"{self.custom_kind.name} has no status")
-        try:
-            return model.model_validate(self.resource.status)
-        except ValidationError:
-            return model()
 
 
 class CustomReconciler(ABC):
@@ -198,7 +154,7 @@ class CustomReconciler(ABC):
             pause = PauseGroup(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
         if resource.deleting:
             blocked = deletion_blocked(blocked, read_only=deps.read_only)
-        await ctx.report_blocked(blocked)
+        await ctx.status.report_blocked(blocked)
         if pause:
             return pause
         if blocked.retryable or blocked.reason in RETRYABLE:

@@ -49,9 +49,10 @@ class FieldExportReconciler(CustomReconciler):
         text = await self._read_value(ctx, spec)
         await _ExportTarget(ctx, spec.to).write(text, f"{spec.from_.path} of {_source_key(ctx, spec)}")
         to = spec.to
-        await ctx.report_success(
+        await ctx.status.report_ready(
             f"{spec.from_.path} is in key {to.key} of {to.kind} {to.name}",
-            {"last_exported_value_hash": hashlib.sha256(text.encode()).hexdigest(), "target": _format_target(to)},
+            last_exported_value_hash=hashlib.sha256(text.encode()).hexdigest(),
+            target=_format_target(to),
         )
         return Result(interval=parse_duration(spec.refresh_interval))
 
@@ -118,7 +119,7 @@ class _ExportTarget:
                     return
             if self._deps.read_only:
                 raise ReconcileError(Reason.READ_ONLY, f"key {self._to.key} of {self} would be written")
-            await self._ctx.update_status(target=_format_target(self._to))
+            await self._ctx.status.write_fields(target=_format_target(self._to))
             obj = obj or await self._create()
             annotation = {f"{ANNOTATION_PREFIX}{self._label}": f"{self._to.key}: {origin}, by {self._owner}"}
             # The apply is not forced, so it does not overwrite a key that was set since the read.

@@ -49,6 +49,7 @@ from freehold_controllers.common.status import (
     SYNCED,
     ConditionUpdate,
     ConditionUpdates,
+    StatusWriter,
     stays_ready,
 )
 from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
@@ -204,10 +205,7 @@ class CredentialProtector:
 
 def provider_config_status(config: Object) -> ProviderConfigStatus:
     """Parse the status of a ProviderConfig. Return an empty status if it is invalid."""
-    try:
-        return ProviderConfigStatus.model_validate(config.status)
-    except ValueError:
-        return ProviderConfigStatus()
+    return status.parse_status(ProviderConfigStatus, config)
 
 
 _log = logging.getLogger(__name__)
@@ -267,7 +265,7 @@ class ProviderConfigReconciler:
             info = await deps.snowflake.verify(replace(settings, revision=config_revision(config, secret)))
         except CircuitOpen as error:
             # No login was attempted, so keep the existing conditions.
-            await self._write_status(config, {READY: None, SYNCED: None, STALLED: None, **extra_updates}, before)
+            await self._write_status(config, {READY: None, SYNCED: None, STALLED: None, **extra_updates})
             return PauseGroup(timedelta(seconds=error.retry_in))
         except (ConfigurationError, SnowflakeError) as error:
             return await self._report_failure(config, before, error, version, extra_updates)
@@ -277,7 +275,10 @@ class ProviderConfigReconciler:
             f"connection verified: user {info.user} in role {info.role} of account {info.name}",
         )
         await self._write_status(
-            config, {READY: update, SYNCED: update, **extra_updates}, _verified_status(before, info, version)
+            config,
+            {READY: update, SYNCED: update, **extra_updates},
+            trace="",
+            **_verified_fields(before, info, version),
         )
         return Result()
 
@@ -323,17 +324,16 @@ class ProviderConfigReconciler:
         if version == before.secret_resource_version and stays_ready(blocked, config):
             # A transient service or network failure does not invalidate the earlier verification.
             updates[READY] = None
-        new = before.model_copy(update={"secret_resource_version": version})
         # Grants in Snowflake cannot be watched, so retry if the role is not granted.
         if reason in RETRYABLE or isinstance(error, RoleNotGranted):
-            await self._write_status(config, updates, new, trace)
+            await self._write_status(config, updates, trace, secret_resource_version=version)
             raise RetryableError(str(error), delay_first_retry=blocked.delay_first_retry)
-        await self._write_status(config, {**updates, STALLED: replace(update, status="True")}, new, trace)
+        await self._write_status(
+            config, {**updates, STALLED: replace(update, status="True")}, trace, secret_resource_version=version
+        )
         return Result(requeue_after=STALLED_RESYNC_INTERVAL)
 
-    async def _write_status(
-        self, config: Object, updates: ConditionUpdates, new: ProviderConfigStatus, trace: str = ""
-    ) -> None:
+    async def _write_status(self, config: Object, updates: ConditionUpdates, trace: str = "", **fields: object) -> None:
         deps, reported = self._deps, {each.message for each in get_conditions(config)}
         if cause := deps.snowflake.breakers.open_reason(f"{config.namespace}/{config.name}"):
             updates = {**updates, CIRCUIT_OPEN: ConditionUpdate("True", Reason.CIRCUIT_OPEN, cause)}
@@ -345,9 +345,10 @@ class ProviderConfigReconciler:
                 deps.record_event(
                     config, update.reason, message, type_="Normal" if update.status == "True" else "Warning"
                 )
-        conditions = status.merge_conditions(config, updates, deps.now)
-        new = new.model_copy(update={"observed_generation": config.generation, "conditions": conditions})
-        await status.write(deps.kube, PROVIDER_CONFIG.path, config, new, deps.manager)
+        await self._status_writer(config).write_conditions(updates, **fields)
+
+    def _status_writer(self, config: Object) -> StatusWriter[ProviderConfigStatus]:
+        return StatusWriter(self._deps, PROVIDER_CONFIG.path, ProviderConfigStatus, config)
 
     async def _finalize(self, config: Object) -> Result | PauseGroup:
         """Remove the finalizer once the ProviderConfig is unused. Until then, keep verifying changed credentials."""
@@ -380,9 +381,9 @@ class ProviderConfigReconciler:
     async def _report_in_use(self, config: Object, message: str) -> Object:
         update = ConditionUpdate("True", Reason.IN_USE, message)
         updates = {READY: None, SYNCED: None, IN_USE: update, CREDENTIALS_HELD: None, CIRCUIT_OPEN: None}
-        conditions = status.merge_conditions(config, updates, self._deps.now)
-        new = provider_config_status(config).model_copy(update={"conditions": conditions})
-        return await status.write(self._deps.kube, PROVIDER_CONFIG.path, config, new, self._deps.manager)
+        writer = self._status_writer(config)
+        await writer.write_fields(conditions=status.merge_conditions(config, updates, self._deps.now))
+        return writer.resource
 
     async def _dependents(self, config: Object) -> AsyncIterator[Key]:
         for name in (*KINDS, *(resource.name for resource in CUSTOM_KINDS.values() if resource.uses_provider)):
@@ -407,9 +408,9 @@ class ProviderConfigReconciler:
         return reflector.store.values()
 
 
-def _verified_status(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> ProviderConfigStatus:
+def _verified_fields(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> dict[str, object]:
     account = VerifiedAccount(key=info.key, name=info.name, region=info.region, locator=info.locator)
-    update = {
+    return {
         # Set only once, because claims depend on the account key. A login to another account fails earlier.
         "account": before.account or account,
         "user": info.user,
@@ -417,4 +418,3 @@ def _verified_status(before: ProviderConfigStatus, info: SessionInfo, version: s
         "version": info.version,
         "secret_resource_version": version,
     }
-    return before.model_copy(update=update)

@@ -291,7 +291,7 @@ class SQLStatementReconciler(CustomReconciler):
         effect = await runner.observe(spec)
         if effect is None or not effect.matched:
             raise ReconcileError(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
-        await ctx.report_success("spec.observe shows the effect", _status_fields(login, effect))
+        await ctx.status.report_ready("spec.observe shows the effect", drift="", **_status_fields(login, effect))
 
     async def _converge(
         self,
@@ -353,7 +353,7 @@ class SQLStatementReconciler(CustomReconciler):
             await handle.record_progress(None)
         if not drift:
             self._attempted.pop(ctx.key, None)
-        await ctx.report_success(_ready_message(handle), _status_fields(login, effect, spec, handle), drift)
+        await ctx.status.report_ready(_ready_message(handle), drift, **_status_fields(login, effect, spec, handle))
 
     async def _record_completion(
         self,

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
-from typing import Any, Literal, Self
+from typing import Any, Self
 
 from pydantic import ValidationError
 
@@ -17,11 +16,8 @@ from freehold.api.resource import ResourceType
 from freehold.base.locks import LocalLocks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
-from freehold.catalog.conflicts import OwnerDetail
 from freehold.claims.model import Holder
-from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient, ResourceGetter, live_getter
-from freehold.kube.events import EventRecorder
+from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
@@ -32,8 +28,9 @@ from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.planner import validation
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.common import status
 from freehold_controllers.common.claim_index import ClaimIndex
-from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import REFERENCES_RESOLVED
@@ -147,22 +144,17 @@ def provider_name(resource: Object) -> str:
 
 def parse_status(resource: Object) -> SnowflakeStatus:
     """Parse the status of a resource. Return an empty status if it is invalid."""
-    try:
-        return SnowflakeStatus.model_validate(resource.status)
-    except ValidationError:
-        return SnowflakeStatus()
+    return status.parse_status(SnowflakeStatus, resource)
 
 
 @dataclass(frozen=True, slots=True)
-class Dependencies:
+class Dependencies(CommonDependencies):
     """Clients, caches and settings shared by all reconcilers of a controller.
 
     Attributes:
         namespace: Namespace of the installation.
-        manager: Field manager for all writes, `freehold-<domain>`.
         reflectors: Informer caches of all enabled kinds, by kind.
         allowed_privileged_roles: Privileged roles that the installation allows resources to use.
-        conflict_detail: How much a conflict message reveals about the owner.
         require_active: Raises if another process may be working on the same objects.
         read_only: If True, only statuses are written. Statements, claims and finalizers are not.
         disabled: Names of the disabled kinds.
@@ -174,20 +166,14 @@ class Dependencies:
         graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
     """
 
-    kube: KubeClient
     namespace: str
-    manager: str
-    store: ClaimStore
     snowflake: SnowflakeClient
     connector: Connector
     secrets: SecretCache
-    recorder: EventRecorder
-    tracker: DependencyTracker
     claim_index: ClaimIndex
     reflectors: Mapping[str, Reflector]
     in_flight: InFlightStatements
     allowed_privileged_roles: frozenset[str]
-    conflict_detail: OwnerDetail
     require_active: Callable[[], None]
     read_only: bool = False
     disabled: frozenset[str] = frozenset()
@@ -197,11 +183,6 @@ class Dependencies:
     create_or_alter_unsupported: set[tuple[str, str]] = field(default_factory=set)
     taken_names: NameTakenCache = field(default_factory=NameTakenCache)
     graph_locks: LocalLocks = field(default_factory=LocalLocks)
-
-    @property
-    def now(self) -> datetime:
-        """The API server's current time."""
-        return self.kube.server_time
 
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
@@ -238,12 +219,6 @@ class Dependencies:
             require_active=self.require_active,
             user=role_login.user,
         )
-
-    def record_event(
-        self, resource: Object, reason: str, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
-    ) -> None:
-        """Record an Event."""
-        self.recorder.record(resource, type_, reason, message)
 
 
 class StaleCache(Exception):

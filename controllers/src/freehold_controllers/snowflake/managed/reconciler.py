@@ -85,7 +85,7 @@ from freehold_controllers.snowflake.managed.errors import blocked_by_error, dele
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.read_only import PlanMetrics, dry_run
 from freehold_controllers.snowflake.managed.shard_key import check_shard
-from freehold_controllers.snowflake.managed.status import ObjectResult, StatusWriter
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resume_suspended, suspended_for_transfer, update
 
 _MAX_DECISIONS = 10
@@ -123,7 +123,7 @@ class ReconcileRun:
         self._depth = depth
         self._not_before = not_before
         self._non_converging_hash = non_converging_hash
-        self.status_writer = StatusWriter(deps, resource, cached)
+        self.status_writer = ManagedStatusWriter(deps, resource, cached)
         self.observed_deep = False
 
     async def delete(self) -> None:

@@ -9,13 +9,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Literal
 
 from prometheus_client import Counter
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import Holder
-from freehold.kube.conditions import has_condition
+from freehold.kube.events import EventType
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation, Row
@@ -29,18 +28,15 @@ from freehold_controllers.common import status
 from freehold_controllers.common.status import (
     DRIFT_DETECTED,
     OVERRIDDEN,
-    READY,
     REFERENCES_RESOLVED,
-    SYNCED,
-    ConditionUpdate,
     ConditionUpdates,
+    StatusWriter,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
     CachedRead,
     Dependencies,
     ManagedResource,
-    parse_status,
     reconcile_request,
 )
 
@@ -62,11 +58,10 @@ class ObjectResult:
     observed: Observation
 
 
-class StatusWriter:
-    """Writes the status and Events of one reconcile.
+class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
+    """Status writer that also reports drift, tracked fields and the observed state of a Snowflake object.
 
     Attributes:
-        resource: The resource as last read or written.
         name: Display name of the object. Empty until it is resolved.
         references: Update of the ReferencesResolved condition.
         drift: External changes by object or binding.
@@ -74,13 +69,14 @@ class StatusWriter:
         applied_hash: Hash of `applied`. Empty until the references are resolved.
     """
 
+    normal_reasons = (Reason.RECONCILE_PAUSED,)
+
     def __init__(self, deps: Dependencies, resource: Object, cached: CachedRead) -> None:
-        self._cached = cached
-        self._deps = deps
         self._kind = KINDS[resource.key.kind]
+        super().__init__(deps, self._kind.resource.path, SnowflakeStatus, resource)
+        self._cached = cached
         # Create the series at 0, because Prometheus sees no increase in a series that starts at 1.
         self._corrections = _DRIFT_CORRECTIONS.labels(self._kind.name)
-        self.resource = resource
         self.name = ""
         self.references: ConditionUpdates = {REFERENCES_RESOLVED: None}
         self.drift: dict[Target, tuple[FieldDiff, ...]] = {}
@@ -94,7 +90,7 @@ class StatusWriter:
     @property
     def tracked(self) -> Mapping[str, str] | None:
         """Value hashes of all fields that were ever sent, or None if unknown."""
-        return parse_status(self.resource).tracked_parameters
+        return self.stored.tracked_parameters
 
     async def track_fields(self, changed: Collection[str]) -> None:
         """Record the names of the fields about to be sent.
@@ -104,17 +100,11 @@ class StatusWriter:
         before = self.tracked or {}
         tracked = {**dict.fromkeys(self.applied, ""), **before, **dict.fromkeys(changed, "")}
         if tracked != before:
-            await self._apply_status(parse_status(self.resource).model_copy(update={"tracked_parameters": tracked}))
+            await self.write_fields(tracked_parameters=tracked)
 
-    async def report_blocked(self, blocked: Blocked) -> None:
-        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
-        updates = {**status.blocked_conditions(blocked, self.resource), **self._report_drift()}
-        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
-            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
-            self.record_event(
-                blocked.reason, message, type_="Normal" if blocked.reason is Reason.RECONCILE_PAUSED else "Warning"
-            )
-        await self._write_conditions(updates, {"plan": list(blocked.plan) or None})
+    async def report_blocked(self, blocked: Blocked, drift: str = "", **fields: object) -> None:
+        """Also report the drift found so far, and clear an outdated plan."""
+        await super().report_blocked(blocked, drift or self._format_drift(), plan=None, **fields)
 
     async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:
         """Set Ready and Synced to True and write the observed state of all objects and bindings."""
@@ -128,11 +118,6 @@ class StatusWriter:
                 f"{self} is left as it is, though it differs from what is declared: see condition {DRIFT_DETECTED}"
             )
             self.drift |= uncorrected
-        updates: dict[str, ConditionUpdate | None] = {
-            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
-            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
-            **self._report_drift(),
-        }
         fields: dict[str, object] = {
             "fully_qualified_name": self.name,
             "account": login.account.name,
@@ -146,7 +131,7 @@ class StatusWriter:
                 fields["outputs"] = diff.read_outputs(self._kind, result.observed) or None
         if not observe_only:
             fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": self.applied}
-        await self._write_conditions(updates, fields)
+        await self.report_ready(message, self._format_drift(), **fields)
 
     def report_overriding_schemas(self, schemas: Sequence[str]) -> None:
         """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
@@ -160,9 +145,7 @@ class StatusWriter:
             f"it has no effect in {format_names(schemas)}, whose own future grants on this type of object replace those of "
             "the database: grant it there, too"
         )
-        if not has_condition(self.resource, message, type=OVERRIDDEN):
-            self.record_event(Reason.SCHEMAS_NOT_COVERED, message, type_="Warning")
-        self._overridden = {OVERRIDDEN: ConditionUpdate("True", Reason.SCHEMAS_NOT_COVERED, message)}
+        self._overridden = self.warning_condition(OVERRIDDEN, Reason.SCHEMAS_NOT_COVERED, message)
 
     def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""
@@ -171,38 +154,28 @@ class StatusWriter:
             if diffs:
                 self.record_event(reason, "; ".join(each.corrected_message for each in diffs))
 
-    def record_event(self, reason: str, message: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+    def record_event(self, reason: str, message: str, *, type_: EventType = "Normal") -> None:
         """Record an Event on the resource, and count drift corrections."""
         if reason is Reason.DRIFT_CORRECTED:
             self._corrections.inc()
-        self._deps.record_event(self.resource, reason, message, type_=type_)
+        super().record_event(reason, message, type_=type_)
 
-    def _report_drift(self) -> dict[str, ConditionUpdate | None]:
-        """Return the DriftDetected condition if there is drift, and record an Event if the drift is new."""
-        drifted = [(target, each) for target, diffs in self.drift.items() for each in diffs]
-        if not drifted:
-            return {}
+    async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
+        """Also write ReferencesResolved and Overridden."""
+        await super().write_conditions({**self.references, **self._overridden, **updates}, **fields)
+
+    def _format_drift(self) -> str:
         several = len(self.drift) > 1
-        message = "; ".join(
-            f"{target}: {each.message_with_remedy}" if several else each.message_with_remedy for target, each in drifted
+        return "; ".join(
+            f"{target}: {each.message_with_remedy}" if several else each.message_with_remedy
+            for target, diffs in self.drift.items()
+            for each in diffs
         )
-        if not has_condition(self.resource, message, type=DRIFT_DETECTED):
-            self.record_event(Reason.DRIFT_DETECTED, message, type_="Warning")
-        return {DRIFT_DETECTED: ConditionUpdate("True", Reason.DRIFT_DETECTED, message)}
 
-    async def _write_conditions(self, updates: ConditionUpdates, fields: Mapping[str, object]) -> None:
-        conditions = status.merge_conditions(
-            self.resource, {**self.references, **self._overridden, **updates}, self._deps.now
-        )
-        update = {"observed_generation": self.resource.generation, "conditions": conditions, **fields}
-        await self._apply_status(parse_status(self.resource).model_copy(update=update))
-
-    async def _apply_status(self, new: SnowflakeStatus) -> None:
-        if not self._cached.confirmed and status.is_unchanged(self.resource, new):
-            return
-        await self._cached.confirm()
-        path = self._kind.resource.path
-        self.resource = await status.write(self._deps.kube, path, self.resource, new, self._deps.manager)
+    async def _apply(self, new: SnowflakeStatus) -> None:
+        if self._cached.confirmed or not status.is_unchanged(self.resource, new):
+            await self._cached.confirm()
+            await super()._apply(new)
 
 
 def _merge_rows(rows: Iterable[Row]) -> Row:

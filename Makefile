@@ -93,14 +93,12 @@ lint: $(READY) ## Style, types, import rules, whether what is generated is up to
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/python -m release.generate --check
-	$(BIN)/python -m release.generate.decision_table --check
 	$(BIN)/python -m release.version --check
 	$(BIN)/python -m release.compatibility
 
 .PHONY: generate
 generate: $(READY) ## Generate the CRDs, field reference, permissions, metrics, decisions
 	@$(BIN)/python -m release.generate
-	@$(BIN)/python -m release.generate.decision_table
 	@$(BIN)/python -m release.version
 
 .PHONY: version

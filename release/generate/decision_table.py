@@ -10,9 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Annotated, Any
-
-import typer
+from typing import Any
 
 from freehold.api.reasons import Blocked
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
@@ -197,23 +195,3 @@ def _section(
 
 def _row(cells: Sequence[str]) -> str:
     return f"| {' | '.join(cells)} |"
-
-
-def write(
-    root: Annotated[Path, typer.Argument(help="Root of the repository.")] = Path(),
-    *,
-    check: Annotated[bool, typer.Option(help="Write nothing; fail when the page is stale.")] = False,
-) -> None:
-    """Generate the decision table page."""
-    path, text = root / PAGE, page()
-    if path.exists() and path.read_text() == text:
-        return
-    if check:
-        typer.echo(f"stale: {path}; run `make generate`", err=True)
-        raise typer.Exit(1)
-    path.write_text(text)
-    typer.echo(f"wrote {path}")
-
-
-if __name__ == "__main__":
-    typer.run(write)

@@ -5,7 +5,7 @@ The transforms keep only the fields that a controller reads. A cached object mus
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,8 +14,6 @@ from freehold.api.common import UNOBSERVED_GENERATION, SecretKeyReference
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
-from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.fair_queue import Priority
 
 _CACHED_METADATA = (
@@ -111,21 +109,21 @@ class Watch:
     field_selector: str | None = None
 
 
-def change_priority(before: Object | None, after: Object) -> Priority | None:
+def change_priority(before: Object | None, after: Object, eager_kinds: Collection[str] = ()) -> Priority | None:
     """Return the priority at which a change enqueues the object itself, or None if it needs no reconcile.
 
     Changes to status and finalizers are ignored. The controller writes those, so each reconcile would otherwise trigger
     the next. `before` is None for an object that is new to this process.
     """
     if before is None or before.uid != after.uid:
-        return initial_priority(after)
+        return initial_priority(after, eager_kinds)
     if _user_inputs(before) == _user_inputs(after):
         return None
     return Priority.DELETION if after.deleting else Priority.CHANGE
 
 
-def initial_priority(resource: Object) -> Priority:
-    """Return the priority of an object that is new to this process, based on its status."""
+def initial_priority(resource: Object, eager_kinds: Collection[str] = ()) -> Priority:
+    """Return the priority of an object that is new to this process, based on its status. See `KeyHooks`."""
     if resource.deleting:
         return Priority.DELETION
     observed = resource.status.get("observedGeneration", UNOBSERVED_GENERATION)
@@ -136,7 +134,7 @@ def initial_priority(resource: Object) -> Priority:
     waiting = any(each["type"] in ("Ready", "Synced") and each["status"] != "True" for each in conditions)
     requested = resource.annotations.get(RECONCILE_NOW) not in (None, resource.status.get("lastHandledReconcileNow"))
     # The same applies to objects that propagate values. A new password must not wait for the paced initial sync.
-    propagates_values = resource.kind in (PROVIDER_CONFIG.kind, FIELD_EXPORT.name) or _references_secret(resource.spec)
+    propagates_values = resource.kind in eager_kinds or _references_secret(resource.spec)
     return Priority.RETRY if waiting or requested or propagates_values else Priority.RESYNC
 
 

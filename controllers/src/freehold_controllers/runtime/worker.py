@@ -186,11 +186,13 @@ class KeyHooks:
         shard: Returns the shard of a watched resource. It must depend only on immutable fields of the resource.
         unwatched: Returns all keys of kinds that the manager does not watch. They are sharded by `default_shard`.
         forget: Drops the in-memory state of a key that has moved to another replica.
+        eager_kinds: Kinds that propagate values. After a start, they do not wait for the paced initial sync.
     """
 
     shard: Callable[[Object], int] = lambda resource: default_shard(resource.key)
     unwatched: Callable[[], Iterable[Key]] = tuple
     forget: Callable[[Key], None] = lambda _: None
+    eager_kinds: frozenset[str] = frozenset()
 
 
 class Dispatcher:
@@ -220,7 +222,9 @@ class Dispatcher:
         if after is not None and self._settings.covers(after.namespace):
             if before is None or before.uid != after.uid:
                 self._shard_by_key[after.key] = self._key_hooks.shard(after)
-            if (priority := change_priority(before, after)) is not None and self._owns(after.key):
+            if (priority := change_priority(before, after, self._key_hooks.eager_kinds)) is not None and self._owns(
+                after.key
+            ):
                 # The event may be part of a large list, so resyncs are paced.
                 self._queue.add_paced([(after.key, priority)], self._settings.resync)
         elif before is not None and self._owns(before.key):
@@ -257,7 +261,7 @@ class Dispatcher:
 
     def _priority(self, key: Key) -> Priority:
         resource = self._get_cached(key)
-        return initial_priority(resource) if resource else Priority.RETRY
+        return initial_priority(resource, self._key_hooks.eager_kinds) if resource else Priority.RETRY
 
     def _forget(self, key: Key) -> None:
         if not self._owns(key):

@@ -85,6 +85,9 @@ ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
 Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Statements a second, where no ProviderConfig says it.")]
 Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Statements at once, where no ProviderConfig says it.")]
 
+EAGER_KINDS = frozenset({PROVIDER_CONFIG.kind, FIELD_EXPORT.name})
+"""Kinds that propagate values, such as a new password. See `KeyHooks`."""
+
 
 class Mode(StrEnum):
     """Controls whether the controller writes to Snowflake."""
@@ -236,7 +239,7 @@ async def serve(
             kube,
             settings,
             watches,
-            key_hooks=KeyHooks(shard_key, forget=forget),
+            key_hooks=KeyHooks(shard_key, forget=forget, eager_kinds=EAGER_KINDS),
             lease_annotations=rate_sharing.lease_annotations,
             on_lost=reset_unacknowledged_connections,
         )

@@ -32,12 +32,11 @@ from freehold.cli.claim_search import (
 from freehold.cli.cluster import ContextOption, ListCache, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
-from freehold.cli.kinds import find_kind
+from freehold.cli.kinds import parse_kind
 from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.kind import Kind
 
 app = typer.Typer(
     name="claims", help="Who owns what, and why a resource is refused; see docs/guides/cli.md.", no_args_is_help=True
@@ -75,7 +74,7 @@ def list_(
     context: ContextOption = None,
 ) -> None:
     """List claims: whose resource owns which object."""
-    holder_kind = _parse_kind(kind).name if kind else None
+    holder_kind = parse_kind(kind).name if kind else None
 
     def matches(spec: ClaimSpec) -> bool:
         origin = spec.evidence.how if spec.evidence else OriginFilter.NONE
@@ -179,13 +178,6 @@ def release(
     console.out.print(f"released {fqn}", markup=False)
 
 
-def _parse_kind(name: str) -> Kind:
-    kind = find_kind(name)
-    if kind is None:
-        raise console.fail(f"there is no kind {name!r}: it is one of {', '.join(KINDS)}", EXIT_USAGE)
-    return kind
-
-
 def _parse_claim_argument(text: str, account: str | None, namespace_class: str | None) -> str | ObjectQuery:
     """Parse the CLAIM argument into a claim name or an object query."""
     return text if _CLAIM_NAME_PATTERN.fullmatch(text) else parse_object_query(text, account, namespace_class)
@@ -239,7 +231,7 @@ def _requests_from_file(file: Path) -> list[ExplainRequest]:
 
 def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
     namespace, _, name = qualified_name.rpartition("/")
-    return ExplainRequest(_parse_kind(kind), namespace or "default", name)
+    return ExplainRequest(parse_kind(kind), namespace or "default", name)
 
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:

@@ -30,3 +30,11 @@ def find_kind(query: str) -> Kind | None:
         if query.lower() in (name.lower() for name in names):
             return kind
     return None
+
+
+def parse_kind(name: str) -> Kind:
+    """Return the kind that a command-line argument names, or exit with a usage error."""
+    kind = find_kind(name)
+    if kind is None:
+        raise console.fail(f"there is no kind {name!r}: it is one of {', '.join(KINDS)}", console.EXIT_USAGE)
+    return kind

@@ -8,9 +8,8 @@ import typer
 
 from freehold.base.identifiers import InvalidName, split, split_in_database, validate_name
 from freehold.cli import console
-from freehold.cli.kinds import find_kind
+from freehold.cli.kinds import parse_kind
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.planner import role_script as script
 
 
@@ -39,7 +38,7 @@ def role_script(
     except InvalidName as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     statements = script.required_grants(
-        [_parse_kind(each) for each in kind] if kind else KINDS.values(),
+        [parse_kind(each) for each in kind] if kind else KINDS.values(),
         role_name,
         absence,
         databases=databases,
@@ -48,10 +47,3 @@ def role_script(
     )
     for line in script.render_script(statements, role_name, absence, user):
         console.out.print(line, markup=False)
-
-
-def _parse_kind(name: str) -> Kind:
-    kind = find_kind(name)
-    if kind is None:
-        raise console.fail(f"there is no kind {name!r}: freehold kinds lists them", console.EXIT_USAGE)
-    return kind

@@ -173,7 +173,7 @@ class EventRecorder:
             _DROPPED.inc()
 
     def _build_body(
-        self, regarding: Object, type: EventType, reason: str, note: str, action: str, now: datetime
+        self, regarding: Object, event_type: EventType, reason: str, note: str, action: str, now: datetime
     ) -> Mapping[str, Any]:
         return {
             "apiVersion": EVENTS.api_version,
@@ -184,7 +184,7 @@ class EventRecorder:
                 "namespace": regarding.namespace or "default",
             },
             "eventTime": micro_time(now),
-            "type": type,
+            "type": event_type,
             "reason": reason,
             "action": action,
             "note": note,

@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from freehold.base.text import micro_time
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import LEASES, Key, Object
 
@@ -35,7 +35,12 @@ def lease_duration_seconds(lease: Object) -> int:
 
 
 async def write_lease(
-    kube: KubeClient, before: Object | None, metadata: Mapping[str, Any], holder: str, seconds: int
+    kube: KubeClient,
+    before: Object | None,
+    metadata: Mapping[str, Any],
+    holder: str,
+    seconds: int,
+    now: datetime | None = None,
 ) -> Object:
     """Create or replace a Lease by compare-and-set.
 
@@ -44,11 +49,16 @@ async def write_lease(
         metadata: Name, namespace, labels and annotations.
         holder: New holder, or "" to release the Lease.
         seconds: Lease duration.
+        now: Renewal time. Defaults to the local time.
 
     Raises:
         ApiError: The Lease changed (`STALE_WRITE_ERRORS`), or the outcome is unknown.
     """
-    spec = {"holderIdentity": holder, "leaseDurationSeconds": seconds, "renewTime": micro_time(datetime.now(UTC))}
+    spec = {
+        "holderIdentity": holder,
+        "leaseDurationSeconds": seconds,
+        "renewTime": micro_time(now or datetime.now(UTC)),
+    }
     body = {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": dict(metadata), "spec": spec}
     if before is None:
         return await kube.create(LEASES, body, metadata["namespace"])
@@ -163,12 +173,6 @@ class Lease:
             self._written = await write_lease(self._kube, self._written, metadata, holder, seconds)
         except STALE_WRITE_ERRORS:
             # The Lease was edited or deleted externally, or the response to an earlier write was lost.
-            self._written = await self._read()
+            self._written = await live_getter(self._kube)(LEASES, self.namespace, self.name)
             self._written = await write_lease(self._kube, self._written, metadata, holder, seconds)
         return self._written
-
-    async def _read(self) -> Object | None:
-        try:
-            return await self._kube.get(LEASES, self.name, self.namespace)
-        except NotFound:
-            return None

@@ -11,15 +11,14 @@ import logging
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import uuid4
 
 from freehold.api.annotations import LOCK_DATA_ANNOTATION, LOCK_LABEL
 from freehold.base.backoff import jittered
 from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks
-from freehold.base.text import micro_time
-from freehold.kube.client import KubeClient
-from freehold.kube.errors import AlreadyExists, ApiError, Conflict, NotFound
+from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.errors import AlreadyExists, ApiError, Conflict
+from freehold.kube.lease import delete_lease, lease_duration_seconds, write_lease
 from freehold.kube.objects import LEASES, Object
 
 UNUSED_LEASE_TTL = timedelta(days=1)
@@ -85,9 +84,7 @@ class LeaseLock:
         """Delete the Leases that have been unused for so long that their annotations are obsolete."""
         for lease in await self._kube.list_all(LEASES, self._namespace, label_selector=LOCK_LABEL):
             if self.now - _renew_time(lease) > UNUSED_LEASE_TTL:
-                with suppress(NotFound, Conflict):
-                    version = lease.resource_version
-                    await self._kube.delete(LEASES, lease.name, self._namespace, resource_version=version)
+                await delete_lease(self._kube, lease)
 
     async def _acquire(self, name: str, check: AnnotationCheck) -> Object | None:
         """Wait for the Lease and acquire it. Return its previous state, or None if it did not exist."""
@@ -97,7 +94,7 @@ class LeaseLock:
             if lease is None or not self._is_held(lease):
                 # The first writer gets the lock.
                 with suppress(AlreadyExists, Conflict):
-                    await self._write_holder(name, lease)
+                    await self._write(name, lease, self._identity, _get_annotation(lease))
                     return lease
             await asyncio.sleep(jittered(_POLL_INTERVAL))
 
@@ -109,7 +106,7 @@ class LeaseLock:
                 lease = await self._read(name)
                 if lease is None or not self._is_ours(lease):
                     return
-                await self._write_holder(name, lease)
+                await self._write(name, lease, self._identity, _get_annotation(lease))
 
     async def _release(self, name: str, annotation: str) -> None:
         try:
@@ -118,40 +115,29 @@ class LeaseLock:
                 while (lease := await self._read(name)) is not None and self._is_ours(lease):
                     # A canceled renewal may still reach the server between the read and the write.
                     with suppress(Conflict):
-                        await self._write(lease, {**lease.spec, "holderIdentity": ""}, annotation)
+                        await self._write(name, lease, "", annotation)
                         return
         except (ApiError, TimeoutError) as error:
             reason = str(error) or "no answer in time"
             _log.warning("Lease %s can't be given back, and ends by itself: %s", _lease_name(name), reason)
 
     async def _read(self, name: str) -> Object | None:
-        try:
-            return await self._kube.get(LEASES, _lease_name(name), self._namespace)
-        except NotFound:
-            return None
+        return await live_getter(self._kube)(LEASES, self._namespace, _lease_name(name))
 
-    async def _write_holder(self, name: str, lease: Object | None) -> None:
-        spec = {
-            "holderIdentity": self._identity,
-            "leaseDurationSeconds": round(self._duration.total_seconds()),
-            "renewTime": micro_time(self.now),
+    async def _write(self, name: str, lease: Object | None, holder: str, annotation: str) -> None:
+        metadata = {
+            "name": _lease_name(name),
+            "namespace": self._namespace,
+            "labels": {**(lease.labels if lease else {}), LOCK_LABEL: ""},
+            "annotations": {**(lease.annotations if lease else {}), LOCK_DATA_ANNOTATION: annotation},
         }
-        if lease is not None:
-            await self._write(lease, spec, _get_annotation(lease))
-            return
-        metadata = {"name": _lease_name(name), "labels": {LOCK_LABEL: ""}}
-        body = {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata, "spec": spec}
-        await self._kube.create(LEASES, body, self._namespace)
-
-    async def _write(self, lease: Object, spec: dict[str, Any], annotation: str) -> None:
-        metadata = {**lease.metadata, "annotations": {**lease.annotations, LOCK_DATA_ANNOTATION: annotation}}
-        await self._kube.replace(LEASES, {**lease.raw, "metadata": metadata, "spec": spec})
+        await write_lease(self._kube, lease, metadata, holder, round(self._duration.total_seconds()), self.now)
 
     def _is_ours(self, lease: Object) -> bool:
         return bool(lease.spec.get("holderIdentity") == self._identity)
 
     def _is_held(self, lease: Object) -> bool:
-        duration = timedelta(seconds=int(lease.spec.get("leaseDurationSeconds") or 0))
+        duration = timedelta(seconds=lease_duration_seconds(lease))
         return bool(lease.spec.get("holderIdentity")) and self.now - _renew_time(lease) <= duration
 
 

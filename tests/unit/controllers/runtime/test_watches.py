@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from freehold_controllers.snowflake.main import EAGER_KINDS
 from freehold.catalog.crd import build_crd
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.tables.table import TABLE
@@ -88,7 +89,7 @@ def reconciled(**spec: Any) -> Object:
     ],
 )
 def test_priority_of_change(before: Object | None, after: Object, expected: Priority | None) -> None:
-    assert change_priority(before, after) is expected
+    assert change_priority(before, after, EAGER_KINDS) is expected
 
 
 def test_resource_with_default_status_has_creation_priority() -> None:

@@ -18,7 +18,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
-from freehold.snowflake.observer.preflight import check_parents, missing_show_privilege
+from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import NameTaken, ObservedState, has_pending_create
 from freehold.snowflake.planner.statements import build_create, build_create_grant
@@ -53,8 +53,7 @@ async def create(
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = build_create(client.kind, client.target, spec)
     if handle.spec.evidence is None:
-        raise_if_blocked(await check_parents(client, spec))
-        raise_if_blocked(await missing_show_privilege(client))
+        raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.
     desired_hash = hashes.desired_value_hash(client.kind, spec)
     await handle.begin_attempt(await client.now(), window, desired_hash)

@@ -4,30 +4,25 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from functools import partial
 
 from prometheus_client import Gauge
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.sql import Sql
-from freehold.claims.model import OwnershipProof
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.observer import grants
-from freehold.snowflake.observer.preflight import check_parents
-from freehold.snowflake.planner.simulate import plan_statements, simulate
+from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.planner.state import (
     Absence,
-    Create,
     InSync,
     ReconcileInput,
-    Recreate,
     Release,
     ReportDrift,
     TransferClaim,
-    Update,
 )
 from freehold.telemetry.metrics import REGISTRY
-from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
@@ -41,7 +36,7 @@ _PLANNED_STATEMENTS = Gauge(
 )
 
 
-async def dry_run(
+async def reconcile_read_only(
     deps: Dependencies,
     managed: ManagedResource,
     client: ExternalClient,
@@ -59,31 +54,22 @@ async def dry_run(
             plan.
         SnowflakeError: A query for blockers failed.
     """
-    simulated, decision = simulate(inputs, state)
-    drop_statements: Sequence[Sql] = ()
-    match decision, state:
-        case Blocked() as blocked, _:
-            raise ReconcileError.of(blocked)
-        case (InSync() | ReportDrift()) as result, Observation() if _ownership_proof(simulated) == _ownership_proof(
-            inputs
-        ):
-            return result, state
-        case Recreate(), _ if simulated.claim is not None:
+
+    async def check_recreate(simulated: ReconcileInput) -> None:
+        if simulated.claim is not None:
             await drop.check_droppable(deps, managed, simulated.claim.identity.identity, client, simulated)
-            drop_statements = await drop.plan_drop(managed, client, state) if isinstance(state, Observation) else ()
-        case Create(), _ if _ownership_proof(simulated) is None:
-            raise_if_blocked(await check_parents(client, managed.spec))
-        case Update() as update, _:
-            raise_if_blocked(update_lockout_blocker(client, update))
-    statements = plan_statements(
-        simulated, decision, state, force=managed.force_destroy, drop_statements=drop_statements
+
+    plan = await dry_run(
+        client,
+        inputs,
+        state,
+        check_update=partial(update_lockout_blocker, client),
+        check_recreate=check_recreate,
+        force=managed.force_destroy,
     )
-    plan = await grants.with_suspension(client, managed.spec, statements)
-    raise ReconcileError.of(plan if isinstance(plan, Blocked) else read_only_result(plan))
-
-
-def _ownership_proof(inputs: ReconcileInput) -> OwnershipProof | None:
-    return inputs.claim.evidence if inputs.claim else None
+    if isinstance(plan.decision, InSync | ReportDrift) and isinstance(state, Observation) and plan.new_proof is None:
+        return plan.decision, state
+    raise ReconcileError.of(plan.blocker or read_only_result(plan.statements))
 
 
 def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:

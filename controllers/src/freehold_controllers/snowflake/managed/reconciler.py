@@ -83,7 +83,7 @@ from freehold_controllers.snowflake.managed.create import create, record_ownersh
 from freehold_controllers.snowflake.managed.delete import delete, revoke_stale
 from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.read_only import PlanMetrics, dry_run
+from freehold_controllers.snowflake.managed.read_only import PlanMetrics, reconcile_read_only
 from freehold_controllers.snowflake.managed.shard_key import check_shard
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resume_suspended, suspended_for_transfer, update
@@ -296,7 +296,7 @@ class ReconcileRun:
         proof = reconcile_input.claim.evidence if reconcile_input.claim else None
         self.observed_deep, state = True, await client.observe_or_absence("deep", proof)
         self.status_writer.drift[client.target] = find_drift(reconcile_input, state)
-        return await dry_run(self._deps, managed, client, reconcile_input, state)
+        return await reconcile_read_only(self._deps, managed, client, reconcile_input, state)
 
     async def _converge(
         self, managed: ManagedResource, client: ExternalClient, handle: ClaimHandle, reconcile_input: ReconcileInput

@@ -14,19 +14,19 @@ from graphlib import CycleError, TopologicalSorter
 from typing import Any
 
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_holder
 from freehold.claims.acquire import TransferPending, acquire
-from freehold.claims.model import Claim, ClaimSpec, Holder, new_claim
+from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
 from freehold.cli import explanation
 from freehold.cli.explanation import CheckResult, explain_with_stored
 from freehold.cli.manifests import manifest_namespace
-from freehold.cli.plan import prospect
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
@@ -39,6 +39,7 @@ from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import (
     find_references,
     find_secret_references,
@@ -47,11 +48,30 @@ from freehold.snowflake.model.references import (
 )
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.observer import preflight
+from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.grants import expand_identities
-from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.planner import decide_deletion, diff, hashes, state
+from freehold.snowflake.observer.observer import Observer, future_owner
+from freehold.snowflake.planner import diff, hashes, state
+from freehold.snowflake.planner.decide import check_paused
+from freehold.snowflake.planner.decide_deletion import (
+    check_drop_limit,
+    check_drop_lockout,
+    check_update_lockout,
+    decide_deletion,
+    retention_reason,
+)
 from freehold.snowflake.planner.diff import with_spec_changes
-from freehold.snowflake.planner.state import ReconcileInput
+from freehold.snowflake.planner.state import (
+    Absence,
+    Create,
+    Drop,
+    Observe,
+    ReconcileInput,
+    Recreate,
+    ReportDrift,
+    Update,
+)
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 
@@ -259,7 +279,7 @@ class SnowflakePlanner:
                 kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=spec_hash
             )
             reconcile_input = await self._apply_annotations(reconcile_input, resource, resolved)
-            entry = await prospect.plan_reconcile(
+            entry = await _plan_reconcile(
                 key,
                 observer_for(identity.name),
                 with_spec_changes(reconcile_input, tracked, hashes.field_hashes(kind, spec)),
@@ -290,7 +310,7 @@ class SnowflakePlanner:
             reconcile_input = await self._apply_annotations(
                 ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
             )
-            if entry := await prospect.plan_deletion(resource.key, observer, reconcile_input, login, force=force):
+            if entry := await _plan_deletion(resource.key, observer, reconcile_input, login, force=force):
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)
 
     async def _apply_drop_limit(self, kind: Kind, entry: PlanEntry, provider: Provider) -> PlanEntry:
@@ -301,7 +321,7 @@ class SnowflakePlanner:
             return entry
         earlier_drops = self.drops[config.key]
         self.drops[config.key] += 1
-        blocker = decide_deletion.check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
+        blocker = check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
         return replace(entry, notes=(*entry.notes, f"it waits: {blocker.message}")) if blocker else entry
 
     async def _check_admission(self, resource: Object, notes: list[str]) -> None:
@@ -395,3 +415,148 @@ def _is_ready(resource: Object) -> bool:
 
 def _query_tag(resource: Object) -> QueryTag:
     return QueryTag(kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+
+
+_ACTIONS: Mapping[type, PlanAction] = {
+    Create: PlanAction.CREATE,
+    Recreate: PlanAction.RECREATE,
+    Update: PlanAction.ALTER,
+}
+
+_POSTPONING_REASONS = frozenset({Reason.RECONCILE_PAUSED, Reason.DEPENDENCY_NOT_READY})
+"""Reasons that postpone an action without requiring user intervention."""
+
+
+async def _plan_reconcile(
+    resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, *, parent_planned: bool, force: bool
+) -> PlanEntry:
+    """Predict the outcome of reconciling a resource that is not being deleted.
+
+    Args:
+        subject: The reconcile input, with the claim that the resource holds or would acquire.
+        login: The identity that the controllers log in with.
+        parent_planned: The object's container is created by the same plan.
+        force: If the object is recreated, drop it with all its contents.
+
+    Raises:
+        SnowflakeError: The object cannot be observed.
+    """
+    if blocked := check_paused(subject.spec):
+        return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
+    # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
+    proof = subject.claim.evidence if subject.claim else None
+    uses_other_role = proof is not None and observer.settings.role not in (None, login.role)
+    try:
+        observed = await _observe(observer, proof)
+    except SnowflakeError as error:
+        if not uses_other_role or error.error_class is not ErrorClass.PERMISSION:
+            raise
+        observed = Absence.UNPROVED
+    if uses_other_role and (
+        observed is Absence.UNPROVED or (isinstance(observed, Observation) and observed.unreadable)
+    ):
+        return _plan_from_last_applied(resource, observer, subject)
+
+    async def check_recreate(simulated: ReconcileInput) -> Blocked | None:
+        if reason := retention_reason(simulated) or simulated.invalid_annotation:
+            return Blocked(Reason.DELETE_BLOCKED, f"{simulated} stays: {reason}")
+        return await _check_droppable(observer, simulated, login, force=force)
+
+    def check_update(update: Update) -> Blocked | None:
+        return check_update_lockout(subject.kind, subject.target, update.diffs, login.user, login.fingerprint)
+
+    plan = await dry_run(
+        observer,
+        subject,
+        observed,
+        check_update=check_update,
+        check_recreate=check_recreate,
+        force=force,
+        parent_planned=parent_planned,
+    )
+    if plan.blocker:
+        postponed = isinstance(plan.decision, Blocked) and plan.blocker.reason in _POSTPONING_REASONS
+        action = PlanAction.NONE if postponed else PlanAction.REFUSE
+        return PlanEntry(resource, str(subject), action, reason=plan.blocker.message)
+    creates = isinstance(plan.decision, Create | Recreate) and not parent_planned
+    adopts = (
+        plan.new_proof is not None
+        and plan.new_proof.how == "adopted"
+        and (proof is None or proof.created_on != plan.new_proof.created_on)
+    )
+    return PlanEntry(
+        resource,
+        str(subject),
+        PlanAction.ADOPT if adopts else _ACTIONS.get(type(plan.decision), PlanAction.NONE),
+        plan.diffs,
+        tuple(each.redacted for each in plan.statements),
+        "it differs, and is left as it is" if isinstance(plan.decision, ReportDrift) else "",
+        await _future_owner_warnings(observer) if creates else (),
+    )
+
+
+async def _plan_deletion(
+    resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
+) -> PlanEntry | None:
+    """Predict the outcome of deleting a resource or removing one of its bindings.
+
+    Return None if there is no statement to send and nothing blocks the deletion.
+
+    Args:
+        subject: The reconcile input, with annotations applied.
+        login: The identity that the controllers log in with.
+        force: Drop the object with all its contents.
+
+    Raises:
+        SnowflakeError: The object cannot be observed.
+    """
+    decision = decide_deletion(subject, None)
+    if isinstance(decision, Observe):
+        observed = await observer.observe_ignoring_parent(subject.claim.evidence if subject.claim else None)
+        decision = decide_deletion(subject, observed)
+        if isinstance(decision, Drop) and isinstance(observed, Observation):
+            blocked = await _check_droppable(observer, subject, login, force=force)
+            if blocked is None:
+                statements = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
+                return PlanEntry(
+                    resource, str(subject), PlanAction.DROP, statements=tuple(each.redacted for each in statements)
+                )
+            decision = blocked
+    if isinstance(decision, Blocked):
+        return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=f"it isn't dropped: {decision.message}")
+    return None
+
+
+def _plan_from_last_applied(resource: Key, observer: Observer, subject: ReconcileInput) -> PlanEntry:
+    """Predict the outcome from the last applied spec, for an object that the role cannot read."""
+    note = f"role {observer.settings.role} can't read it: what the manifest changes is told, and no drift or SQL"
+    reason = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
+    action = PlanAction.RECREATE if subject.force_new_hash == subject.spec_hash else PlanAction.ALTER
+    return PlanEntry(resource, str(subject), action if reason else PlanAction.NONE, reason=reason, notes=(note,))
+
+
+async def _observe(observer: Observer, proof: OwnershipProof | None) -> Observation | Absence:
+    try:
+        return await observer.observe_or_absence("deep", proof)
+    except SnowflakeError as error:
+        if error.error_class is not ErrorClass.MISSING:
+            raise
+    return await observer.observe_ignoring_parent(proof)
+
+
+async def _check_droppable(
+    observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
+) -> Blocked | None:
+    blocked = check_drop_lockout(subject.kind, subject.target, {login.user})
+    return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)
+
+
+async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:
+    """Return a warning if a future grant would give the new object to another role."""
+    owner = await future_owner(observer)
+    if owner in (None, observer.role):
+        return ()
+    warning = (
+        f"role {owner} would own it from birth on, by a future grant of OWNERSHIP, and Freehold would leave it alone"
+    )
+    return (f"{warning}: have the ProviderConfig work as that role, or revoke the future grant",)

@@ -110,7 +110,7 @@ def _decode(text: str) -> str | None:
         return None
 
 
-_SECRET_TYPE = "kubernetes.io/basic-auth"
+_BASIC_AUTH_TYPE = "kubernetes.io/basic-auth"
 
 ROLE_SECRET_FIELDS = Struct({"metadata": Struct({"labels": PartialMap()}), "data": Struct({"username": Leaf()})})
 """Managed fields of a Secret with a generated password."""
@@ -172,7 +172,7 @@ def build_role_secret(
         owner,
         labels=RELOAD_LABEL,
         annotations=omit_none(**{ROTATED_ANNOTATION: rotation_token}),
-        type=_SECRET_TYPE,
+        type=_BASIC_AUTH_TYPE,
         data=encode_secret_data({"username": role, "password": password}),
     )
 
@@ -195,7 +195,7 @@ def build_application_copy(
 ) -> dict[str, Any]:
     """Build the copy of a generated role Secret that applications read in the PostgresDatabase's namespace."""
     return build_child(
-        SECRETS, names.application_secret(role_type), owner, type=_SECRET_TYPE, data=_credential_data(source)
+        SECRETS, names.application_secret(role_type), owner, type=_BASIC_AUTH_TYPE, data=_credential_data(source)
     )
 
 
@@ -208,7 +208,7 @@ def build_cnpg_copy(source: Object, names: DatabaseNames, role_type: RoleType, o
         name,
         owner,
         labels=RELOAD_LABEL,
-        type=_SECRET_TYPE,
+        type=_BASIC_AUTH_TYPE,
         data=_credential_data(source),
     )
 

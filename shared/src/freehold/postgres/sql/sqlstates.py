@@ -66,7 +66,7 @@ _CONNECTION_SQLSTATES: Mapping[str, str] = {
 """SQLSTATE by message fragment. libpq reports no code for a failed connection."""
 
 _DEFAULT = (SqlRemedy.RETRY, "the server refused")
-_PASSWORD_PENDING_MESSAGE = "the superuser's password is being applied"
+_CREDENTIALS_PENDING_MESSAGE = "the superuser's password is being applied"
 _NO_RESPONSE_MESSAGE = "no server answered"
 
 
@@ -86,6 +86,6 @@ def classify_sqlstate(sqlstate: str | None, *, password_pending: bool) -> SqlFai
     if not sqlstate:
         return SqlFailure(SqlRemedy.RETRY, _NO_RESPONSE_MESSAGE)
     if password_pending and sqlstate.startswith("28"):
-        return SqlFailure(SqlRemedy.CREDENTIALS, f"{_PASSWORD_PENDING_MESSAGE} (SQLSTATE {sqlstate})")
+        return SqlFailure(SqlRemedy.CREDENTIALS, f"{_CREDENTIALS_PENDING_MESSAGE} (SQLSTATE {sqlstate})")
     remedy, message = _BY_SQLSTATE.get(sqlstate) or _BY_CLASS.get(sqlstate[:2]) or _DEFAULT
     return SqlFailure(remedy, f"{message} (SQLSTATE {sqlstate})")

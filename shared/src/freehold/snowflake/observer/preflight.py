@@ -38,6 +38,23 @@ def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
     return tuple(reversed(parents))
 
 
+async def find_create_blocker(
+    observer: Observer, spec: SnowflakeSpec, *, parent_planned: bool = False
+) -> Blocked | None:
+    """Return the reason the first CREATE of an object must not be sent, or None.
+
+    Args:
+        parent_planned: In a dry run, the object's container will be created first.
+
+    Raises:
+        SnowflakeError: A query failed for a reason that would also fail the CREATE.
+    """
+    if not parent_planned and (blocked := await check_parents(observer, spec)):
+        return blocked
+    # `freehold plan` may query with a read-only role, whose privileges are not those of the owner.
+    return await missing_show_privilege(observer) if observer.settings.role in (None, observer.role) else None
+
+
 async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
     """Check the containers that are given by name, and the object's prerequisite.
 

@@ -106,12 +106,12 @@ def matches(desired: ReturnType, observed: ReturnType) -> bool:
 def _split_list(text: str) -> Iterator[str]:
     """Split at commas that are outside quotes and parentheses."""
     item, depth, has_comma = "", 0, False
-    for token in _LIST_TOKEN.findall(text):
-        depth += (token == "(") - (token == ")")
-        if token == "," and not depth:
+    for part in _LIST_TOKEN.findall(text):
+        depth += (part == "(") - (part == ")")
+        if part == "," and not depth:
             yield item
             item, has_comma = "", True
         else:
-            item += token
+            item += part
     if has_comma or item.strip():
         yield item

@@ -1,0 +1,90 @@
+"""Dry run of a reconcile, for the controllers' ReadOnly mode and for `freehold plan`. Nothing is written."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, replace
+
+from freehold.api.reasons import Blocked
+from freehold.base.sql import Sql
+from freehold.claims.model import OwnershipProof
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.observer import grants, preflight
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.decide import decide
+from freehold.snowflake.planner.simulate import FinalDecision, plan_statements, simulate
+from freehold.snowflake.planner.state import Absence, Create, InSync, ReconcileInput, Recreate, ReportDrift, Update
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The predicted result of reconciling one object.
+
+    Attributes:
+        new_proof: Proof of ownership that the reconcile would record for an existing object, if any.
+        blocker: The reason that nothing would be sent. It is the decision itself or a failed check.
+    """
+
+    decision: FinalDecision
+    new_proof: OwnershipProof | None = None
+    statements: Sequence[Sql] = ()
+    blocker: Blocked | None = None
+
+    @property
+    def diffs(self) -> tuple[FieldDiff, ...]:
+        """Fields that differ from the spec, whether or not they would be corrected."""
+        return self.decision.diffs if isinstance(self.decision, Update | Recreate | ReportDrift) else ()
+
+
+async def dry_run(
+    observer: Observer,
+    subject: ReconcileInput,
+    observed: Observation | Absence,
+    *,
+    check_update: Callable[[Update], Blocked | None],
+    check_recreate: Callable[[ReconcileInput], Awaitable[Blocked | None]],
+    force: bool,
+    parent_planned: bool = False,
+) -> Plan:
+    """Decide, run the checks that precede the first statement, and build the statements.
+
+    Args:
+        subject: The reconcile input, with the claim that the resource holds or would acquire.
+        observed: Result of a deep observation.
+        check_update: Returns the reason an update is blocked. This depends on the caller's login.
+        check_recreate: Returns the reason the object cannot be dropped. This depends on the caller's view of the
+            cluster.
+        force: If the object is recreated, drop it with all its contents.
+        parent_planned: The object's container will be created first, so its absence does not block.
+
+    Raises:
+        SnowflakeError: A query for blockers failed.
+    """
+    if subject.claim is None:
+        # A resource without a claim is observe-only and never writes.
+        result = decide(subject, observed)
+        return Plan(result, blocker=result) if isinstance(result, Blocked) else Plan(InSync())
+    simulated, decision = simulate(subject, observed)
+    proof = simulated.claim.evidence if simulated.claim else None
+    plan = Plan(decision, proof if proof != subject.claim.evidence else None)
+    blocker: Blocked | None = None
+    match decision:
+        case Blocked():
+            blocker = decision
+        case Create() if proof is None:
+            blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
+        case Recreate():
+            blocker = await check_recreate(simulated)
+        case Update():
+            blocker = check_update(decision)
+    if blocker:
+        return replace(plan, blocker=blocker)
+    drops: Sequence[Sql] = ()
+    if isinstance(decision, Recreate) and isinstance(observed, Observation):
+        drops = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
+    statements = plan_statements(simulated, decision, observed, force=force, drop_statements=drops)
+    steps = (
+        await grants.with_suspension(observer, subject.spec, statements) if isinstance(decision, Update) else statements
+    )
+    return replace(plan, blocker=steps) if isinstance(steps, Blocked) else replace(plan, statements=steps)

@@ -1,0 +1,51 @@
+"""ReadOnly mode and `freehold plan` predict the same result as a real reconcile."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.cli.plan import session
+from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+SPEC = {"name": "S"}
+REMEDY = 'GRANT IMPORT SHARE ON ACCOUNT TO ROLE "R"'
+
+
+def account(privileges: str) -> ReconcilerRig:
+    return ReconcilerRig(["CREATE ROLE R", "CREATE ROLE READER", f"GRANT {privileges} ON ACCOUNT TO ROLE R"])
+
+
+async def plan_share(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> PlanEntry:
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
+    monkeypatch.setenv("SNOWFLAKE_USER", "READER")
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
+    manifest = {"kind": "Share", "metadata": {"name": "s", "namespace": "n"}, "spec": SPEC}
+    (entry,) = await session.plan_snowflake(
+        rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=False, selector=None
+    )
+    return entry
+
+
+@pytest.mark.parametrize("read_only", [False, True])
+async def test_controller_reports_missing_show_privilege(read_only: bool) -> None:
+    rig = account("CREATE SHARE")
+    key = rig.apply("Share", "s", SPEC)
+    assert not await rig.reconcile(key, read_only=read_only)
+    assert REMEDY in rig.sync_error(key)
+
+
+async def test_plan_reports_missing_show_privilege(monkeypatch: pytest.MonkeyPatch) -> None:
+    entry = await plan_share(account("CREATE SHARE"), monkeypatch)
+    assert entry.action is PlanAction.REFUSE
+    assert REMEDY in entry.reason
+
+
+@pytest.mark.parametrize("role", ["R", "READER"])
+async def test_plan_does_not_require_show_privilege_of_its_own_role(monkeypatch: pytest.MonkeyPatch, role: str) -> None:
+    rig = account("CREATE SHARE, IMPORT SHARE")
+    rig.role = role
+    monkeypatch.setenv("SNOWFLAKE_ROLE", role)
+    entry = await plan_share(rig, monkeypatch)
+    assert (entry.action, entry.statements) == (PlanAction.CREATE, ('CREATE SHARE "S"',))

@@ -9,6 +9,7 @@ from datetime import timedelta
 import aiohttp
 import orjson
 
+from freehold.admission.result import Outcome
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import OwnershipProof
 from freehold.claims.rules import GRACE_PERIOD
@@ -19,7 +20,7 @@ from freehold.kube.objects import Object
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.readiness import Readiness, WebhookCertificate
-from freehold_webhook.review import AdmissionRequest, Outcome
+from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.admission_review import review_body
 from tests.harness.processes.webhook import DATABASE, VerifiedAccount, WebhookDeployment, as_json, eventually
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Coroutine, Mapping
 from typing import Any
 
+from freehold.admission.result import AdmissionResult, Outcome
 from freehold.api.common import Reference
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import resolve_holder
@@ -16,7 +17,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.review import AdmissionRequest, AdmissionResult, Outcome
+from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
 from tests.harness.fakes.memory_kube import StorageKey, deep_copy
 from tests.reliability.model.cluster import NotifyingApi

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from freehold.admission.result import AdmissionResult
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, ClaimSpec
@@ -13,7 +14,7 @@ from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.review import AdmissionRequest, AdmissionResult
+from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.memory_kube import MemoryKube
 
 ACCOUNT = {"key": "AWS_EU_CENTRAL_1.AB12345", "name": "ACME.PROD", "region": "AWS_EU_CENTRAL_1", "locator": "AB12345"}

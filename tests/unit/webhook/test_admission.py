@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from freehold.admission.result import AdmissionResult, Cause, Outcome
 from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
@@ -22,7 +23,7 @@ from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
+from freehold_webhook.review import AdmissionRequest
 from tests.unit.webhook.admission_env import ACCOUNT, DATABASE, AdmissionEnv
 
 TRANSIENT = {"name": "ANALYTICS", "transient": True}

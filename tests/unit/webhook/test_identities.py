@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from freehold.admission.result import AdmissionResult, Cause, Outcome
 from freehold.api.annotations import TRANSFER_ANNOTATION
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import ClaimSpec
@@ -16,7 +17,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
+from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.stub_kinds import (
     ALL_KINDS,

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from freehold.admission.result import AdmissionResult, Cause, Outcome
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
 from freehold.claims.model import Account, Holder
@@ -17,7 +18,6 @@ from freehold.postgres.api.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_webhook.review import AdmissionResult, Cause, Outcome
 from freehold_webhook.utilities import CustomKindValidator
 from tests.harness.fakes.memory_kube import MemoryKube
 

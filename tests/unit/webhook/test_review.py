@@ -7,18 +7,8 @@ from typing import Any
 import orjson
 import pytest
 
-from freehold_webhook.review import (
-    ALLOWED,
-    MAX_MESSAGE_BYTES,
-    AdmissionRequest,
-    AdmissionResult,
-    Cause,
-    MalformedReview,
-    build_response,
-    denied,
-    parse_review,
-    undecided,
-)
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, denied, undecided
+from freehold_webhook.review import MAX_MESSAGE_BYTES, AdmissionRequest, MalformedReview, build_response, parse_review
 from tests.harness.fakes.admission_review import review_body
 
 

@@ -16,6 +16,7 @@ from functools import partial
 
 from pydantic import ValidationError
 
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, Outcome, denied, undecided
 from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
 from freehold.catalog import registry
@@ -42,7 +43,7 @@ from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_webhook import messages, provider_configs
 from freehold_webhook.claiming import acquire_claims
 from freehold_webhook.metrics import DURATION, REQUESTS
-from freehold_webhook.review import ALLOWED, AdmissionRequest, AdmissionResult, Cause, Outcome, denied, undecided
+from freehold_webhook.review import AdmissionRequest
 from freehold_webhook.utilities import CustomKindValidator
 from freehold_webhook.views import InvalidIdentity, ResolvedSpec, SpecResolution, resolve_spec
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, denied, undecided
 from freehold.base.identity import Identity
 from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
@@ -11,7 +12,6 @@ from freehold.claims.model import Holder, new_claim
 from freehold.claims.store import ClaimStore
 from freehold_webhook import messages
 from freehold_webhook.metrics import CLAIMS
-from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, denied, undecided
 
 _OUTCOME_LABELS = {TransferPending: "awaiting", ClaimConflict: "refused", HolderUnknown: "undecided"}
 

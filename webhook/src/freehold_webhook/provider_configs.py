@@ -2,12 +2,12 @@ from __future__ import annotations
 
 from pydantic import ValidationError
 
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, denied
 from freehold.kube.objects import Object
 from freehold.snowflake.planner import allowlists
 from freehold.snowflake.provider import config, login_policy
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
-from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, denied
 
 
 def validate_provider_config(policy: LoginPolicy, namespace: str, new: Object, old: Object | None) -> AdmissionResult:

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pydantic import ValidationError
 
 from freehold.admission import validate_postgres
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, Outcome, denied, undecided
 from freehold.admission.validate_postgres import PARENT_CHECKS, ParentCheck
 from freehold.api.model import Model, format_validation_error
 from freehold.catalog.conflicts import OwnerDetail
@@ -25,7 +26,6 @@ from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_webhook import messages
 from freehold_webhook.claiming import acquire_claims
-from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, Outcome, denied, undecided
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from freehold_controllers.snowflake.main import EAGER_KINDS
 from freehold.catalog.crd import build_crd
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import change_priority
+from freehold_controllers.snowflake.main import EAGER_KINDS
 
 
 def thing(status: dict[str, Any] | None = None, **metadata: Any) -> Object:

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
+from freehold.admission.result import Outcome
 from freehold.api.annotations import TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
@@ -22,7 +23,7 @@ from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
-from freehold_webhook.review import AdmissionRequest, Outcome
+from freehold_webhook.review import AdmissionRequest
 from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
 
 DATABASES = KINDS["Database"].resource.path

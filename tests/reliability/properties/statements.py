@@ -62,4 +62,4 @@ def field_diffs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[
                 )
                 if observed != desired:  # equal canonical values need no change
                     change = prop.change_between(observed, desired)
-                    yield FieldDiff(each, prop.canonical(after), observed, change)
+                    yield FieldDiff("", prop.canonical(after), observed, change, field=each)

@@ -123,6 +123,11 @@ def join(parts: Iterable[Sql], separator: LiteralString | str = " ") -> Sql:
     return Sql(text, redacted, *_collect_sensitive(pieces))
 
 
+def identifier_list(names: Iterable[str]) -> Sql:
+    """Quote single-part names and list them in parentheses: `("A", "B")`."""
+    return sql("({names})", names=join(map(identifier, names), ", "))
+
+
 def sql(template: LiteralString, **parts: Sql) -> Sql:
     """Fill a template written in code: `sql("DROP {type} {name}", type=keywords("TABLE"), name=identifier("T"))`."""
     return Sql(

@@ -158,7 +158,8 @@ class SpecEditor(SpecGenerator):
         known = prerequisites.usable_values(self._kind.name, node.path)
         if known is not None and not (known and node.item):
             return self._one_of(node, known)
-        if node.reference_property and (kind := node.reference_property.reference):
+        if node.reference_property and (target := node.reference_property.reference):
+            kind = target.kind
             names = list(prerequisites.declared_resources(kind))
             # All objects that the samples name are in the sample database.
             name = names[0] if kind == "Database" else self._rng.choice(names)

@@ -106,7 +106,7 @@ def referenced_kinds() -> list[str]:
 
 def _references_in(node: SchemaNode) -> Iterator[str]:
     if node.reference_property and node.reference_property.reference:
-        yield node.reference_property.reference
+        yield node.reference_property.reference.kind
     for each in (node.item,) if node.item else node.fields.values():
         yield from _references_in(each)
 

@@ -41,8 +41,8 @@ def unsupported_reason(field: SpecField) -> str | None:
     """
     if field.property.unsupported:
         return field.property.unsupported
-    if field.property.reference and field.property.reference not in KINDS:
-        return f"this release has no kind {field.property.reference}; use {resolved_field_name(field)} with a name"
+    if (target := field.property.reference) and target.kind not in KINDS:
+        return f"this release has no kind {target.kind}; use {resolved_field_name(field)} with a name"
     return None
 
 

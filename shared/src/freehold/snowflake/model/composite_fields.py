@@ -28,6 +28,7 @@ from freehold.snowflake.model.property import (
     UNSET,
     Change,
     ClausePosition,
+    Items,
     Property,
     SpecField,
     Target,
@@ -95,33 +96,6 @@ class PropertyGroup(Codec):
             if field.property.create_only or isinstance(current, Unknown) or codec.matches(value, current):
                 continue
             yield field, current, value
-
-
-def describe_group(detail: str, parent: str = "") -> FieldReader:
-    """Return a reader for all properties in a DESCRIBE result, keyed by keyword.
-
-    Args:
-        detail: Name of the kind's detail query.
-        parent: Required value of the `parent_property` column, if the result has one.
-    """
-
-    def read(observation: Observation) -> object:
-        rows = (observation.details or {}).get(detail)
-        if rows is None:
-            return UNKNOWN
-        return {str(row["property"]): row["property_value"] for row in rows if row.get("parent_property", "") == parent}
-
-    return read
-
-
-def describe_group_property(detail: str, name: str, parent: str = "", *, missing: object = UNKNOWN) -> FieldReader:
-    """Return a reader for one property of `describe_group`. It returns `missing` if there is no such row."""
-
-    def read(observation: Observation) -> object:
-        group = describe_group(detail, parent)(observation)
-        return group.get(name, missing) if isinstance(group, dict) else UNKNOWN
-
-    return read
 
 
 MAX_PARAMETER_LENGTH = 4096
@@ -232,7 +206,7 @@ def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ")
             except ValueError as error:
                 raise ValueError(f"{key}: {error}") from None
 
-    metadata = Property(source="parameters", clause=clause, check=check, members=members)
+    metadata = Property(source="parameters", clause=clause, check=check, items=Items(members=members))
     return Field(default=None, json_schema_extra=metadata)
 
 
@@ -345,16 +319,6 @@ def ddl_body(column: str) -> FieldReader:
     def read(observation: Observation) -> object:
         body = lexer.extract_body(str(observation.row.get(column) or ""))
         return UNKNOWN if body is None else body
-
-    return read
-
-
-def detail_column(query: str, column: str) -> FieldReader:
-    """Return a reader for a (lowercase) column of a single-row detail query, such as DESCRIBE of a policy."""
-
-    def read(observation: Observation) -> object:
-        rows = (observation.details or {}).get(query)
-        return rows[0].get(column, UNKNOWN) if rows else UNKNOWN
 
     return read
 

@@ -352,7 +352,10 @@ def _as_recreate_only(field: SpecField) -> SpecField:
 def parent_kinds(kinds: Collection[Kind]) -> tuple[Kind, ...]:
     """Return the kinds that other kinds reference as part of their identity."""
     referenced = {
-        field.property.reference for kind in kinds for field in kind.fields if field.property.change is Change.IDENTITY
+        field.property.reference.kind
+        for kind in kinds
+        for field in kind.fields
+        if field.property.reference and field.property.change is Change.IDENTITY
     }
     return tuple(kind for kind in kinds if kind.name in referenced)
 

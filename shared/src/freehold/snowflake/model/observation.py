@@ -133,36 +133,55 @@ def object_level_parameter(key: str, level: str) -> FieldReader:
     return read
 
 
-def describe_property(detail: str, name: str) -> FieldReader:
-    """Return a reader for a property in the DESCRIBE result of the query `detail`. `null` reads as None."""
-
-    def read(observation: Observation) -> object:
-        rows = (observation.details or {}).get(detail)
-        value = next((row["value"] for row in rows or () if row["property"] == name), UNKNOWN)
-        return None if value == "null" else value
-
-    return read
-
-
 DESCRIBE_QUERY = "describe"
 """Name of the DESCRIBE detail query."""
 
 
-def owner_only_property(name: str, *, missing: object = UNKNOWN) -> FieldReader:
-    """Return a reader for a property in the DESCRIBE result of a function, procedure or stage.
+def describe_column(name: str, *, missing: object = UNKNOWN) -> FieldReader:
+    """Return a reader for a (lowercase) column of a single-row DESCRIBE result. `missing` replaces an absent column."""
 
-    NULL reads as UNKNOWN, because Snowflake hides some values from roles other than the owner. The reader uses
-    `missing` if there is no such row.
+    def read(observation: Observation) -> object:
+        rows = (observation.details or {}).get(DESCRIBE_QUERY)
+        return rows[0].get(name, missing) if rows else UNKNOWN
+
+    return read
+
+
+def describe_group(parent: str = "") -> FieldReader:
+    """Return a reader for a DESCRIBE result with one row per property. It returns the values by property name.
+
+    Args:
+        parent: Required value of the `parent_property` column, if the result has one.
     """
 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(DESCRIBE_QUERY)
         if rows is None:
             return UNKNOWN
-        value = next((row.get("value") for row in rows if row.get("property") == name), missing)
-        return UNKNOWN if value in (None, "null") else value
+        group = (row for row in rows if row.get("parent_property", "") == parent)
+        return {str(row.get("property")): row.get("property_value", row.get("value")) for row in group}
 
     return read
+
+
+def describe_property(name: str, parent: str = "", *, missing: object = UNKNOWN) -> FieldReader:
+    """Return a reader for one property of `describe_group`. It returns `missing` if there is no such row."""
+
+    def read(observation: Observation) -> object:
+        group = describe_group(parent)(observation)
+        return group.get(name, missing) if isinstance(group, dict) else UNKNOWN
+
+    return read
+
+
+def null_as(replacement: object, reader: FieldReader) -> FieldReader:
+    """Return a reader that replaces NULL, which DESCRIBE may also print as the string `null`."""
+    return lambda observation: replacement if (value := reader(observation)) in (None, "null") else value
+
+
+def owner_only_property(name: str, *, missing: object = UNKNOWN) -> FieldReader:
+    """Like `describe_property`, but NULL reads as UNKNOWN, because Snowflake shows the value only to the owner."""
+    return null_as(UNKNOWN, describe_property(name, missing=missing))
 
 
 _ARGUMENT_MODIFIERS = re.compile(r"(?:(?:IN|INPUT|OUT|OUTPUT|DEFAULT) )+")

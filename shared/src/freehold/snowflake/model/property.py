@@ -170,7 +170,7 @@ class ItemDiff:
     Attributes:
         path: Path after the field name, such as `[AGE].type`.
         desired: Canonical spec value, or None for a reset.
-        observed: Canonical observed value.
+        observed: Canonical observed value, or UNKNOWN if it was not read.
         change: The operation needed.
         actions: ALTER actions that correct the difference.
         message: Description of the difference, if the two values do not explain it.
@@ -199,6 +199,67 @@ AlterBuilder = Callable[[Target, Any, Any], Sequence[Sql]]
 """Builds statements for a field that SET and UNSET cannot change: (target, desired or None if removed, observed)."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class ReferenceTarget:
+    """The resource that a reference field points to, and the form in which its name is stored in the spec.
+
+    Attributes:
+        qualified: The name field receives the fully qualified name.
+        container_fields: Attributes that receive the container names, outermost first.
+        weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
+        same_schema: The referenced object is in the same schema, so its unqualified name is enough.
+    """
+
+    kind: str
+    qualified: bool = False
+    container_fields: tuple[str, ...] = ()
+    weak: bool = False
+    same_schema: bool = False
+
+    def __post_init__(self) -> None:
+        if self.qualified + bool(self.container_fields) + self.same_schema > 1:
+            raise ValueError(
+                f"reference to {self.kind}: set at most one of qualified, container_fields and same_schema"
+            )
+
+
+@dataclass(frozen=True, kw_only=True)
+class Items:
+    """The items of a list or map field, which are compared and tracked individually.
+
+    Attributes:
+        model: For a list, the item model (with a `name` field), or `str` for a list of names.
+        members: For a map, the metadata of each key.
+        create_or_alter_clause: Renders the items in CREATE OR ALTER, if that supports less than CREATE.
+    """
+
+    model: type[BaseModel | str] | None = None
+    members: Mapping[str, Property] = field(default_factory=dict)
+    create_or_alter_clause: Callable[[Any], Sql | None] | None = None
+
+    def __post_init__(self) -> None:
+        if (self.model is None) != bool(self.members):
+            raise ValueError("items need exactly one of model and members")
+        if self.model and issubclass(self.model, BaseModel) and "name" not in self.model.model_fields:
+            raise ValueError(f"item model {self.model.__name__} needs a `name` field")
+
+    @property
+    def attributes(self) -> tuple[SpecField, ...]:
+        """The fields of the item model that are declared with `attribute`."""
+        if self.model is None or not issubclass(self.model, BaseModel):
+            return ()
+        return tuple(each for each in spec_fields(self.model) if each.property.item)
+
+    @property
+    def schema(self) -> JsonDict:
+        """JSON schema keywords for the uniqueness of list items or the size limit of a map."""
+        if self.members:
+            return {"maxProperties": len(self.members)}
+        if self.model is str:
+            return {"x-kubernetes-list-type": "set"}
+        return {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
+
+
 @dataclass(frozen=True)
 class Property:
     """Metadata of one spec field.
@@ -218,18 +279,13 @@ class Property:
         separate_statement: Needs its own ALTER statement, because its privileges or grammar differ.
         position: Position of the clause in CREATE.
         clause: Renders the CREATE clause. None means `KEYWORD = value`.
-        create_or_alter_clause: Renders the CREATE OR ALTER clause, if that supports less than `clause`.
         alter: Builds the statements if SET and UNSET cannot change the field.
-        items: For a list compared item by item, the item model (with a `name` field), or `str` for a list of names.
+        items: Set for a list or map whose items are compared individually.
         diff: Custom comparison. The field is then changed only by the actions of the resulting item diffs.
         details: Detail queries needed to observe the field, in addition to SHOW and SHOW PARAMETERS.
         recreate_when: Returns True for (old, new) values that ALTER cannot convert.
-        reference: For a reference, the referenced kind.
-        resolves_to: For a reference, the attribute that receives the resolved name.
-        container_fields: For a reference, the attributes that receive the container names, outermost first.
-        qualified: `resolves_to` receives the fully qualified name.
-        weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
-        same_schema: The referenced object is in the same schema, so its unqualified name is enough.
+        reference: Set for a reference to another resource.
+        resolves_to: For a reference to a resource or Secret, the attribute that receives the name or value.
         item: The field is an attribute of a list item.
         unsupported: Reason this release rejects the field, or None if it is supported.
         derived: Computes the value from the whole spec, if it depends on other fields.
@@ -240,7 +296,6 @@ class Property:
         ignored_error: Error returned if the object already has the value. The field must use a separate statement.
         shared: Others may also set the field, such as a resource that attaches a policy to a column. The current value
             is replaced or removed only if this resource applied it.
-        members: For a map, the metadata of each key.
     """
 
     sql: str = ""
@@ -257,18 +312,13 @@ class Property:
     separate_statement: bool = False
     position: ClausePosition = ClausePosition.PROPERTIES
     clause: Callable[[Any], Sql | None] | None = None
-    create_or_alter_clause: Callable[[Any], Sql | None] | None = None
     alter: AlterBuilder | None = None
-    items: type[BaseModel | str] | None = None
+    items: Items | None = None
     diff: DiffFunction | None = None
     details: tuple[str, ...] = ()
     recreate_when: Callable[[Any, Any], bool] | None = None
-    reference: str | None = None
+    reference: ReferenceTarget | None = None
     resolves_to: str | None = None
-    container_fields: tuple[str, ...] = ()
-    qualified: bool = False
-    weak: bool = False
-    same_schema: bool = False
     item: bool = False
     unsupported: str | None = None
     derived: Callable[[Any], Any] | None = None
@@ -277,16 +327,19 @@ class Property:
     on_change: bool = False
     ignored_error: IgnoredError | None = None
     shared: bool = False
-    members: Mapping[str, Property] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        if self.reference and not self.resolves_to:
+            raise ValueError(f"reference to {self.reference.kind} needs resolves_to")
+        if self.items and self.items.model and not self.diff:
+            raise ValueError("a list of items needs a diff function")
+        if (self.ignored_error or self.reset.ignored_error) and not self.separate_statement:
+            raise ValueError(f"{self.sql}: an ignored error needs separate_statement")
 
     def __call__(self, schema: JsonDict) -> None:
-        """Add list uniqueness and the map size limit to the JSON schema. Pydantic calls this hook."""
-        if self.members:
-            schema |= {"maxProperties": len(self.members)}
-        if self.items is str:
-            schema |= {"x-kubernetes-list-type": "set"}
-        elif self.items is not None:
-            schema |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
+        """Add the keywords for list or map items to the JSON schema. Pydantic calls this hook."""
+        if self.items:
+            schema |= self.items.schema
 
     def effective_value(self, value: Any) -> Any:
         """Return the spec value or, if it is unset, the reset value or the server default."""
@@ -337,7 +390,7 @@ class Property:
 
     def create_clause(self, value: Any, *, or_alter: bool = False) -> Sql | None:
         """Build the field's CREATE or CREATE OR ALTER clause. Return None if the value needs no clause."""
-        render = (self.create_or_alter_clause if or_alter else None) or self.clause
+        render = (self.items.create_or_alter_clause if self.items and or_alter else None) or self.clause
         return render(value) if render is not None else self.assignment(value)
 
 
@@ -392,6 +445,9 @@ def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
         if isinstance(prop, Marker):
             prop = Property(change=Change.IDENTITY) if prop.immutable else Property(unsupported=prop.unsupported)
         if isinstance(prop, Property):
+            targets = {prop.resolves_to or attribute, *(prop.reference.container_fields if prop.reference else ())}
+            if unknown := targets - model.model_fields.keys():
+                raise ValueError(f"{model.__name__}.{attribute} resolves to unknown fields: {sorted(unknown)}")
             if prop.codec is INFERRED:
                 prop = replace(prop, codec=_infer_codec(info))
             fields.append(SpecField(attribute, info.alias or attribute, prop))
@@ -400,7 +456,8 @@ def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
 
 def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
     """Yield the (name, value) pairs to track for an applied value: the field, its parts, items and item attributes."""
-    if field.property.members:
+    items = field.property.items
+    if items and items.members:
         yield from ((tracked_item_name(field.name, key), part) for key, part in value.items())
         return
     yield field.name, value
@@ -412,7 +469,7 @@ def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
         for attribute in spec_fields(type(value)):
             if attribute.property.item and (part := getattr(value, attribute.attribute)) is not None:
                 yield f"{field.name}.{attribute.name}", part
-    for item in value if field.property.items else ():
+    for item in value if items else ():
         name = item if isinstance(item, str) else item.name
         yield tracked_item_name(field.name, name), item
         for attribute in item_attributes(field):
@@ -429,9 +486,10 @@ def values_to_compare(field: SpecField, spec: BaseModel, tracked: Collection[str
         tracked: Names of the fields that have been applied.
     """
     value = field.value(spec)
-    if not field.property.members:
+    members = field.property.items.members if field.property.items else {}
+    if not members:
         yield field, value
-    for key, prop in field.property.members.items():
+    for key, prop in members.items():
         name = tracked_item_name(field.name, key)
         if (part := (value or {}).get(key)) is not None or name in tracked:
             yield SpecField(field.attribute, name, prop), part
@@ -439,10 +497,7 @@ def values_to_compare(field: SpecField, spec: BaseModel, tracked: Collection[str
 
 def item_attributes(field: SpecField) -> tuple[SpecField, ...]:
     """Return the attributes of the field's list items."""
-    model = field.property.items
-    if model is None or not issubclass(model, BaseModel):
-        return ()
-    return tuple(each for each in spec_fields(model) if each.property.item)
+    return field.property.items.attributes if field.property.items else ()
 
 
 def tracked_value_name(name: str, prop: Property, canonical: Any) -> str:

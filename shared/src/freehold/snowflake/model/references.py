@@ -89,14 +89,14 @@ def resolve_field(
     reference = getattr(spec, field.attribute)
     if isinstance(reference, Reference) and field.property.reference:
         ref = ResourceRef(
-            field.property.reference, reference.namespace or namespace, reference.name, f"{path}{field.name}"
+            field.property.reference.kind, reference.namespace or namespace, reference.name, f"{path}{field.name}"
         )
         return (yield from resolve_reference(ref, kinds))
     raw = getattr(spec, attribute)
     if raw is None:
         # A stored resource may predate the CRD rule that requires one of the two.
         raise InvalidName(f"spec says neither {path}{field.name.removesuffix('Ref')} nor {path}{field.name}")
-    if not field.property.qualified:
+    if not (field.property.reference and field.property.reference.qualified):
         return (validate_name(raw),)
     (name_field,) = (each for each in spec_fields(type(spec)) if each.attribute == attribute)
     is_schema_object = name_field.property.check == split_in_schema
@@ -120,14 +120,16 @@ def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: st
     """
     updates: dict[str, Any] = {}
     for attribute, field, value, prop in _iter_nested_fields(path, model):
-        if prop and prop.resolves_to:
+        if prop and prop.resolves_to and (target := prop.reference):
             paths = [item_path for item_path, _ in _iter_items(field, value)]
             if names.keys() >= set(paths):
                 resolved = [
-                    qualified(names[item_path]) if prop.qualified else names[item_path][-1] for item_path in paths
+                    qualified(names[item_path]) if target.qualified else names[item_path][-1] for item_path in paths
                 ]
                 updates[prop.resolves_to] = resolved if isinstance(value, list) else resolved[0]
-                updates |= zip(prop.container_fields, names[paths[0]] if prop.container_fields else (), strict=False)
+                updates |= zip(
+                    target.container_fields, names[paths[0]] if target.container_fields else (), strict=False
+                )
         elif isinstance(value, Model):
             updates[attribute] = with_resolved_names(value, names, f"{field}.")
         elif isinstance(value, list):
@@ -192,9 +194,9 @@ def _iter_references(path: str, model: Model, namespace: str) -> Iterator[Resour
             if isinstance(item, ReferenceWithKind):
                 yield ResourceRef(item.kind, item.namespace or namespace, item.name, item_path)
             elif isinstance(item, Reference):
-                if prop and prop.reference:
+                if prop and (target := prop.reference):
                     ref_namespace = item.namespace or namespace
-                    yield ResourceRef(prop.reference, ref_namespace, item.name, item_path, prop.weak, prop.same_schema)
+                    yield ResourceRef(target.kind, ref_namespace, item.name, item_path, target.weak, target.same_schema)
             elif isinstance(item, Model):
                 yield from _iter_references(f"{item_path}.", item, namespace)
 

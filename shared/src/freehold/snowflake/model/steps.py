@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, fields
 
 from freehold.base.sql import Sql
-from freehold.snowflake.model.property import AlterAction, Change, IgnoredError, ItemDiff, SpecField, Target
+from freehold.snowflake.model.property import IgnoredError, ItemDiff, SpecField, Target
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,45 +41,16 @@ class DetachPlan:
     foreign: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class FieldDiff:
-    """A managed field whose observed value differs from the desired value.
-
-    Attributes:
-        desired: Canonical spec value, or None if the field was removed and must be reset.
-        observed: Canonical observed value, or UNKNOWN if it was not read.
-        change: The operation needed.
-        path: For a list field, the path after the field name.
-        actions: For a list field, the ALTER actions that correct the difference.
-        message: Description of the difference, if the two values do not explain it.
-        remedy: Instructions for the user if no statement is sent.
-        causes: Other tracked names whose change in the spec leads to this difference.
-    """
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FieldDiff(ItemDiff):
+    """A difference in a managed field, or in one of its items if `path` is not empty."""
 
     field: SpecField
-    desired: Any
-    observed: Any
-    change: Change
-    path: str = ""
-    actions: tuple[AlterAction, ...] = ()
-    message: str = ""
-    remedy: str = ""
-    causes: tuple[str, ...] = ()
 
     @classmethod
     def from_item(cls, field: SpecField, item: ItemDiff) -> FieldDiff:
         """Convert an item diff of the given field."""
-        return cls(
-            field,
-            item.desired,
-            item.observed,
-            item.change,
-            item.path,
-            item.actions,
-            item.message,
-            item.remedy,
-            item.causes,
-        )
+        return cls(**{each.name: getattr(item, each.name) for each in fields(ItemDiff)}, field=field)
 
     @property
     def name(self) -> str:

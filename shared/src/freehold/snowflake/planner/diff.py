@@ -44,7 +44,7 @@ def diff_write_only_fields(
         if changed and name in unsent and read(spec) is not None:
             message = "isn't what the object was created with"
             yield FieldDiff(
-                _write_only_field(path), read(spec), UNKNOWN, Change.RECREATE, message=message, causes=(name,)
+                "", read(spec), UNKNOWN, Change.RECREATE, message=message, causes=(name,), field=_write_only_field(path)
             )
 
 
@@ -129,10 +129,12 @@ def diff_fields(
             desired = prop.codec.canonical(value)
             if _differs(field, value, observed, tracked, unsent):
                 relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
-                diff = FieldDiff(field, desired, relevant, prop.change_between(observed, desired))
+                diff = FieldDiff("", desired, relevant, prop.change_between(observed, desired), field=field)
                 diffs.append(_report_only_if_foreign(diff, tracked))
         elif field.name in tracked and field.name not in kind.void(spec) and _needs_reset(field, observed, tracked):
-            diffs.append(FieldDiff(field, None, observed, prop.change_between(observed, prop.effective_value(None))))
+            diffs.append(
+                FieldDiff("", None, observed, prop.change_between(observed, prop.effective_value(None)), field=field)
+            )
     return (*diffs, *diff_write_only_fields(kind, spec, tracked, unsent))
 
 

@@ -107,7 +107,7 @@ def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation
         desired, observed = prop.canonical(value), prop.read(new_object)
         if prop.diff is None:
             if isinstance(observed, Unknown) or not prop.codec.matches(desired, observed):
-                yield FieldDiff(field, desired, observed, prop.change)
+                yield FieldDiff("", desired, observed, prop.change, field=field)
         elif not isinstance(observed, Unknown):
             yield from (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, ()))
 

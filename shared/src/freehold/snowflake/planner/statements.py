@@ -197,7 +197,7 @@ def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ..
             yield from by_field[field.attribute]
         elif field.name in needed and (value := field.value(spec)) is not None:
             desired = field.property.codec.canonical(value)
-            yield FieldDiff(field, desired, desired, Change.ALTER)
+            yield FieldDiff("", desired, desired, Change.ALTER, field=field)
 
 
 def _build_item_statements(target: Target, diffs: Iterable[FieldDiff]) -> Iterator[Sql]:
@@ -237,7 +237,8 @@ def tracked_after_create_or_alter(diffs: Sequence[FieldDiff], tracked: Iterable[
     deferred = {
         each.name
         for each in fields
-        if each.property.create_or_alter_clause or not each.property.allowed_in_create(or_alter=True)
+        if (each.property.items and each.property.items.create_or_alter_clause)
+        or not each.property.allowed_in_create(or_alter=True)
     }
     return frozenset(name for name in tracked if name.partition("[")[0].partition(".")[0] in deferred)
 

@@ -87,12 +87,13 @@ def test_reference_to_other_container_resolves_to_qualified_name(kind: Kind) -> 
     # A derived field is built from several fields, including the object's own database and schema.
     derived = {each.attribute for each in kind.fields if each.property.derived}
     for each in kind.fields:
-        target = KINDS.get(each.property.reference or "")
-        if each.property.resolves_to in derived:
+        reference = each.property.reference
+        if reference is None or each.property.resolves_to in derived:
             continue
+        target = KINDS.get(reference.kind)
         if target is not None and target.level is not Scope.ACCOUNT and each.property.change is not Change.IDENTITY:
             containers = target.level.value - 1
-            assert each.property.qualified or len(each.property.container_fields) == containers, each.name
+            assert reference.qualified or len(reference.container_fields) == containers, each.name
 
 
 def test_reference_can_also_resolve_database_and_schema_names() -> None:

@@ -8,10 +8,9 @@ from freehold.snowflake.model.composite_fields import (
     OptionalSqlFragment,
     SqlFragment,
     ddl_body,
-    detail_column,
     sql_fragment,
 )
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_column
 from freehold.snowflake.model.property import Property, Target
 from freehold.snowflake.sql import lexer
 
@@ -85,7 +84,7 @@ def test_body_is_unknown_if_create_has_none(create: str | None) -> None:
 
 
 def test_detail_is_unknown_until_query_returns_it() -> None:
-    read = detail_column("describe", "body")
+    read = describe_column("body")
     assert read(Observation({})) is UNKNOWN
     assert read(Observation({}, details={"describe": ()})) is UNKNOWN
     assert read(Observation({}, details={"describe": ({"body": "TRUE"},)})) == "TRUE"

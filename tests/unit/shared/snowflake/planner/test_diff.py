@@ -87,14 +87,14 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
 @pytest.mark.parametrize(
     ("diff", "expected"),
     [
-        (FieldDiff(COMMENT, "ours", "theirs", Change.ALTER), 'comment was "theirs", is "ours" now'),
-        (FieldDiff(COMMENT, None, "theirs", Change.ALTER), 'comment was "theirs", is reset now'),
+        (FieldDiff("", "ours", "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is "ours" now'),
+        (FieldDiff("", None, "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is reset now'),
         (
-            FieldDiff(COMMENT, "x", None, Change.ALTER, "[A]", message="is declared, and missing"),
+            FieldDiff("[A]", "x", None, Change.ALTER, message="is declared, and missing", field=COMMENT),
             "comment[A] was added",
         ),
         (
-            FieldDiff(COMMENT, None, "x", Change.CONFIRMED_DESTRUCTIVE, "[A]", message="is listed, and there"),
+            FieldDiff("[A]", None, "x", Change.CONFIRMED_DESTRUCTIVE, message="is listed, and there", field=COMMENT),
             "comment[A] was dropped",
         ),
     ],
@@ -105,7 +105,7 @@ def test_corrected_diff_is_described_in_past_tense(diff: FieldDiff, expected: st
 
 def test_secret_is_redacted_in_diff_and_statement() -> None:
     metadata = Property(sql="PASSWORD", secret=True)
-    diff = FieldDiff(SpecField("password", "password", metadata), "tops3cret", "0ld", Change.ALTER)
+    diff = FieldDiff("", "tops3cret", "0ld", Change.ALTER, field=SpecField("password", "password", metadata))
     assert str(diff) == "password is '***', should be '***'"
     assert diff.corrected_message == "password was '***', is '***' now"
     assignment = metadata.assignment("tops3cret")

@@ -99,8 +99,8 @@ class MaskingPolicyUse(Model):
     """Columns that it is given, the masked one first. By default the masked one alone."""
 
 
-class MaskableColumn(Protocol):
-    """A column that can have a masking policy."""
+class _PolicyFields(Protocol):
+    """The fields that `ColumnWithPolicies` reads. Each subclass declares them in its own order."""
 
     @property
     def name(self) -> str: ...
@@ -108,8 +108,25 @@ class MaskableColumn(Protocol):
     @property
     def masking_policy(self) -> MaskingPolicyUse | None: ...
 
+    @property
+    def projection_policy(self) -> PolicyUse | None: ...
 
-def masking_errors(columns: Iterable[MaskableColumn]) -> Iterator[str]:
+
+class ColumnWithPolicies(Model):
+    """Base of table and view columns."""
+
+    @property
+    def masking(self: _PolicyFields) -> AttachedPolicy | None:
+        """The masking policy, with its USING columns other than this column."""
+        use = self.masking_policy
+        return from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
+
+    @property
+    def projection(self: _PolicyFields) -> AttachedPolicy | None:
+        return from_spec(self.projection_policy) if self.projection_policy else None
+
+
+def masking_errors(columns: Iterable[_PolicyFields]) -> Iterator[str]:
     """Yield a validation error for each `using` list that does not start with the masked column."""
     for index, column in enumerate(columns):
         using = column.masking_policy.using if column.masking_policy else None
@@ -180,8 +197,7 @@ def clause(sql_type: str, policy: AttachedPolicy, keyword: str = "") -> Sql:
     name = sql.sql("{words} {name}", words=sql.keywords(sql_type), name=sql.identifier(*policy.parts))
     if not policy.columns:
         return name
-    columns = sql.join(map(sql.identifier, policy.columns), ", ")
-    return sql.sql("{name} {keyword} ({columns})", name=name, keyword=sql.keywords(keyword), columns=columns)
+    return sql.join((name, sql.keywords(keyword), sql.identifier_list(policy.columns)))
 
 
 class PolicyCodec(Codec):

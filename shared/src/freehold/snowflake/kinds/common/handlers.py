@@ -117,7 +117,7 @@ class IntegrationsCodec(Codec):
     """Codec for a set of integration names, which Snowflake prints as `[A,B]`."""
 
     def render(self, value: Sequence[str]) -> Sql:
-        return sql.sql("({all})", all=sql.join(map(sql.identifier, value), ", "))
+        return sql.identifier_list(value)
 
     def canonical(self, value: Iterable[str]) -> tuple[str, ...]:
         return tuple(sorted(set(value)))

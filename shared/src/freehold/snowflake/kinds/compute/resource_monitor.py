@@ -121,7 +121,7 @@ class _UsersCodec(Codec):
     """Codec for a set of exact user names, which SHOW separates with a comma and a space."""
 
     def render(self, value: Sequence[str]) -> Sql:
-        return sql.sql("({all})", all=sql.join(map(sql.identifier, dict.fromkeys(value)), ", "))
+        return sql.identifier_list(dict.fromkeys(value))
 
     def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
         return tuple(sorted(set(value)))

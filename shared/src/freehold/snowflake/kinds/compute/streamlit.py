@@ -15,12 +15,12 @@ from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref, unsupported
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_column
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
-_DETAIL = "describe"
+_DETAIL = DESCRIBE_QUERY
 
 
 def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
@@ -32,8 +32,7 @@ def _describe_column(name: str, *, empty: object = None, missing: object = UNKNO
     """
 
     def read(observation: Observation) -> object:
-        rows = (observation.details or {}).get(_DETAIL)
-        value = rows[0].get(name, missing) if rows else UNKNOWN
+        value = describe_column(name, missing=missing)(observation)
         return empty if value in (None, "", "null") else value
 
     return read

@@ -7,6 +7,9 @@ therefore identified by region and account locator.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from typing import Annotated
+
+from pydantic import StringConstraints
 
 from freehold.base import sql
 from freehold.base.sql import Sql
@@ -42,3 +45,7 @@ def find_local_row(observation: Observation) -> Row | Unknown | None:
 def is_primary(row: Row) -> bool:
     """Return whether the row describes a primary database."""
     return str(row.get("is_primary")).lower() == "true"
+
+
+AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
+"""Another account, as ORGANIZATION.ACCOUNT."""

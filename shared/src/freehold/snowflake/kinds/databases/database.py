@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Annotated
 
-from pydantic import Field, StringConstraints
+from pydantic import Field
 
 from freehold.api.common import Name
 from freehold.api.model import Model
@@ -19,7 +18,12 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
     container_drop_blockers,
     telemetry_warnings,
 )
-from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
+from freehold.snowflake.kinds.databases._replication import (
+    REPLICATION_QUERIES,
+    AccountIdentifier,
+    find_local_row,
+    is_primary,
+)
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name, tags
@@ -28,8 +32,6 @@ from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.steps import Step
-
-AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
 
 
 class ReplicationTarget(Model):

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
-from typing import Annotated
 
-from pydantic import Field, StringConstraints
+from pydantic import Field
 
 from freehold.api.common import Name
 from freehold.api.resource import Domain, only_when
 from freehold.base import sql
+from freehold.snowflake.kinds.databases._replication import AccountIdentifier
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Boolean, Codec
 from freehold.snowflake.model.fields import comment, items, object_name, prop, tags
@@ -19,8 +19,6 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
 
 _MAX_LISTED_ACCOUNTS = 3
 """Maximum number of consumer accounts that SHOW SHARES lists per share."""

@@ -17,12 +17,12 @@ from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Codec, DataTypeCodec
 from freehold.snowflake.model.fields import checked, clause
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, Row, describe_column
 from freehold.snowflake.model.property import Change, ClausePosition, Target
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType
 
-DETAIL = "describe"
+DETAIL = DESCRIBE_QUERY
 """Key of the DESCRIBE query among a policy's detail queries."""
 
 
@@ -81,10 +81,10 @@ def signature(return_type: str = "") -> Any:
 
     return clause(
         "AS",
-        render=write,
+        clause=write,
         change=Change.RECREATE,
         codec=_SignatureCodec(),
-        observe=composite_fields.detail_column(DETAIL, "signature"),
+        observe=describe_column("signature"),
         source="describe.signature",
         position=ClausePosition.AFTER_NAME,
         details=(DETAIL,),
@@ -99,10 +99,10 @@ def returns() -> Any:
     codec = DataTypeCodec()
     return clause(
         "RETURNS",
-        render=lambda value: sql.sql("RETURNS {type}", type=codec.render(value)),
+        clause=lambda value: sql.sql("RETURNS {type}", type=codec.render(value)),
         change=Change.RECREATE,
         codec=codec,
-        observe=composite_fields.detail_column(DETAIL, "return_type"),
+        observe=describe_column("return_type"),
         source="describe.return_type",
         position=ClausePosition.AFTER_NAME,
         details=(DETAIL,),
@@ -122,7 +122,7 @@ def body(*clauses: str) -> Any:
     return composite_fields.sql_fragment(
         "->",
         check=partial(lexer.check_expression, clauses=clauses),
-        observe=composite_fields.detail_column(DETAIL, "body"),
+        observe=describe_column("body"),
         source="describe.body",
         alter="SET BODY ->",
         details=(DETAIL,),

@@ -6,8 +6,6 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, Literal
 
-from pydantic import Field
-
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.base import sql
@@ -17,10 +15,10 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import object_name, prop, qualified_name, ref, unsupported
+from freehold.snowflake.model.fields import immutable, object_name, prop, qualified_name, ref, unsupported
 from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
-from freehold.snowflake.model.property import KEEP, Change, Property, Target
+from freehold.snowflake.model.property import KEEP, Target
 from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -70,9 +68,7 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
     statement, so that the column is never bare."""
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy_name", qualified=True)
     """The MaskingPolicy, in place of its name."""
-    object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = Field(
-        default="TABLE", json_schema_extra=Property(change=Change.IDENTITY)
-    )
+    object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = immutable(default="TABLE")
     """What has the column. The policy of a materialized view is given when that is made."""
     table_name: str | None = qualified_name(split_in_schema)
     """The table or view by its fully-qualified name: DATABASE.SCHEMA.NAME."""

@@ -35,7 +35,6 @@ from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
 TagValue = Annotated[str, StringConstraints(min_length=1, max_length=256)]
 """A tag value."""
 
-Propagate = Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"]
 
 _SEQUENCE = "ALLOWED_VALUES_SEQUENCE"
 _NO_PROPAGATION = "NONE"

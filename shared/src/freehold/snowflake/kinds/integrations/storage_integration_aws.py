@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Iterator
-from functools import partial
 from typing import Annotated, Any, Literal
 
 from pydantic import Field
@@ -14,16 +13,12 @@ from freehold.api.resource import Domain, Rule
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, StringSet
-from freehold.snowflake.model.composite_fields import describe_group_property
 from freehold.snowflake.model.fields import comment, object_name, prop
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation, describe_property
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-_DETAIL = "describe"
-_describe_observer = partial(describe_group_property, _DETAIL)
 
 S3Location = Annotated[str, Field(min_length=1, max_length=1024, pattern=r"^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$")]
 """An S3 location. It cannot contain commas, because DESCRIBE uses them as separators."""
@@ -31,7 +26,7 @@ S3Location = Annotated[str, Field(min_length=1, max_length=1024, pattern=r"^(\*|
 
 def _described_prop(keyword: str, *, missing: object = "", **options: Any) -> Any:
     """Declare a property that is observed with DESCRIBE, which omits some unset properties."""
-    return prop(keyword, observe=_describe_observer(keyword, missing=missing), details=(_DETAIL,), **options)
+    return prop(keyword, observe=describe_property(keyword, missing=missing), details=(DESCRIBE_QUERY,), **options)
 
 
 class _OptionalStringCodec(Codec):
@@ -101,7 +96,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
-    provider = str(_describe_observer("STORAGE_PROVIDER")(observation))
+    provider = str(describe_property("STORAGE_PROVIDER")(observation))
     return None if provider.startswith("S3") else f"its storage provider is {provider}, and this kind is for Amazon S3"
 
 
@@ -138,10 +133,10 @@ STORAGE_INTEGRATION_AWS = Kind(
     short_names=("siaws",),
     shown_in_pages=False,
     separator=" ",
-    details={_DETAIL: Target.describe},
+    details={DESCRIBE_QUERY: Target.describe},
     outputs={
-        "storageAWSIAMUserARN": _describe_observer("STORAGE_AWS_IAM_USER_ARN"),
-        "storageAWSExternalID": _describe_observer("STORAGE_AWS_EXTERNAL_ID"),
+        "storageAWSIAMUserARN": describe_property("STORAGE_AWS_IAM_USER_ARN"),
+        "storageAWSExternalID": describe_property("STORAGE_AWS_EXTERNAL_ID"),
     },
     rules=(
         _locations_rule("storageAllowedLocations", _MATCHES_PROVIDER, _SCHEME_MESSAGE),
@@ -154,5 +149,5 @@ STORAGE_INTEGRATION_AWS = Kind(
     ),
     adoptable=_adoption_blocker,
     advice=lambda spec: tuple(_warnings(spec)),
-    adoption_details=frozenset({_DETAIL}),
+    adoption_details=frozenset({DESCRIBE_QUERY}),
 )

@@ -19,15 +19,15 @@ from freehold.base.identifiers import InvalidName, split, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading import _format_options
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, unescape_described
-from freehold.snowflake.model.composite_fields import PropertyGroup, describe_group
+from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import checked, custom, prop, ref
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_group
 from freehold.snowflake.model.property import Reset, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES
 
-DETAIL = "describe"
+DETAIL = DESCRIBE_QUERY
 """Key of the DESCRIBE query among a stage's detail queries. Each row has a parent, a property and a value."""
 
 
@@ -96,7 +96,7 @@ _FORMAT_CODEC = _FileFormatCodec()
 
 
 def _observe_format(observation: Observation) -> object:
-    properties = describe_group(DETAIL, "STAGE_FILE_FORMAT")(observation)
+    properties = describe_group("STAGE_FILE_FORMAT")(observation)
     if not isinstance(properties, Mapping):
         return UNKNOWN
     return {name: unescape_described(value) if isinstance(value, str) else value for name, value in properties.items()}
@@ -138,7 +138,7 @@ class Directory(Model):
 
 
 def _observe_directory(observation: Observation) -> object:
-    properties = describe_group(DETAIL, "DIRECTORY")(observation)
+    properties = describe_group("DIRECTORY")(observation)
     if properties is not UNKNOWN:
         return properties
     enabled = observation.row.get("directory_enabled")

@@ -22,9 +22,9 @@ from freehold.snowflake.kinds.loading._stages import (
     stage_kind,
 )
 from freehold.snowflake.model.codecs import Codec, Identifier
-from freehold.snowflake.model.composite_fields import PropertyGroup, describe_group_property
+from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop, ref
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_property
 from freehold.snowflake.model.property import Reset, set_to
 from freehold.snowflake.model.secrets import secret
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -150,7 +150,7 @@ class ExternalStageSpec(InSchemaSpec):
     """Host of a storage that speaks the protocol of S3, for s3compat:// only."""
     aws_access_point_arn: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
         "AWS_ACCESS_POINT_ARN",
-        observe=describe_group_property(DETAIL, "AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
+        observe=describe_property("AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
         details=(DETAIL,),
         recreate_when=_is_removed,
     )
@@ -177,7 +177,7 @@ class ExternalStageSpec(InSchemaSpec):
     """How the files are encrypted. Snowflake doesn't tell it afterwards."""
     use_privatelink_endpoint: bool | None = prop(
         "USE_PRIVATELINK_ENDPOINT",
-        observe=describe_group_property(DETAIL, "USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
+        observe=describe_property("USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
         details=(DETAIL,),
         reset=set_to(False),
     )

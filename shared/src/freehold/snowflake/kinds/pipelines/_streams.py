@@ -90,7 +90,7 @@ def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
 
     return clause(
         f"ON {object_type}",
-        render=lambda value: sql.sql("ON {type} {name}", type=sql.keywords(object_type), name=sql.identifier(*value)),
+        clause=lambda value: sql.sql("ON {type} {name}", type=sql.keywords(object_type), name=sql.identifier(*value)),
         change=Change.RECREATE,
         codec=_SourceCodec(),
         observe=_observe_source,

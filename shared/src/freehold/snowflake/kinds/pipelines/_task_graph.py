@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 import orjson
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict
 
 from freehold.api.common import Name, Reference
 from freehold.api.model import Model
@@ -20,9 +20,9 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import ref
+from freehold.snowflake.model.fields import custom, diffed, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
-from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Property, Target
+from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.steps import FieldDiff, Step
 
@@ -254,17 +254,12 @@ def _observe_predecessors(observation: Observation) -> object:
 
 def predecessors_field() -> Any:
     """Declare the field for a task's predecessors."""
-    return Field(
-        default=None,
-        json_schema_extra=Property(
-            alter=lambda *args: tuple(_alter_predecessors(*args)),
-            observe=_observe_predecessors,
-            source="show.predecessors",
-            codec=_TaskSetCodec(),
-            create=False,
-            separate_statement=True,
-            derived=_desired_predecessors,
-        ),
+    return custom(
+        alter=lambda *args: tuple(_alter_predecessors(*args)),
+        observe=_observe_predecessors,
+        source="show.predecessors",
+        codec=_TaskSetCodec(),
+        derived=_desired_predecessors,
         min_length=1,
         max_length=100,
     )
@@ -272,17 +267,12 @@ def predecessors_field() -> Any:
 
 def finalize_field() -> Any:
     """Declare the field for the root task that a finalizer task belongs to."""
-    return Field(
-        default=None,
-        json_schema_extra=Property(
-            alter=_alter_finalize,
-            observe=lambda observation: finalized_root_of(observation.row),
-            source="show.task_relations",
-            codec=_TaskNameCodec(),
-            create=False,
-            separate_statement=True,
-            derived=lambda spec: _in_same_schema(spec, spec.finalize_name),
-        ),
+    return custom(
+        alter=_alter_finalize,
+        observe=lambda observation: finalized_root_of(observation.row),
+        source="show.task_relations",
+        codec=_TaskNameCodec(),
+        derived=lambda spec: _in_same_schema(spec, spec.finalize_name),
     )
 
 
@@ -338,14 +328,4 @@ def _diff_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> Iterat
 
 def suspend_field() -> Any:
     """Declare the suspend field."""
-    return Field(
-        default=None,
-        json_schema_extra=Property(
-            codec=_StateCodec(),
-            observe=_observe_state,
-            source="show.state",
-            create=False,
-            diff=_diff_suspend,
-            reset=KEEP,
-        ),
-    )
+    return diffed(_diff_suspend, codec=_StateCodec(), observe=_observe_state, source="show.state", reset=KEEP)

@@ -28,7 +28,14 @@ from freehold.snowflake.model.composite_fields import (
 )
 from freehold.snowflake.model.fields import comment, object_name, prop, ref, tags
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_property, object_level_parameter
+from freehold.snowflake.model.observation import (
+    DESCRIBE_QUERY,
+    UNKNOWN,
+    Observation,
+    describe_property,
+    null_as,
+    object_level_parameter,
+)
 from freehold.snowflake.model.property import IgnoredError, Reset, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.secrets import from_secret, secret
@@ -53,7 +60,6 @@ PASSWORD_REUSE_ERROR = IgnoredError(3002, "PRIOR_USE")
 INVALID_FOR_TYPE_ERROR = IgnoredError(511503)
 """Snowflake error for a property that the user type does not have, which therefore needs no reset."""
 
-_DESCRIBE = "describe"
 _SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
 """Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
 
@@ -99,9 +105,9 @@ class UserSpec(SnowflakeSpec):
     """First name of a person."""
     middle_name: str | None = prop(
         "MIDDLE_NAME",
-        observe=describe_property(_DESCRIBE, "MIDDLE_NAME"),
+        observe=null_as(None, describe_property("MIDDLE_NAME")),
         codec=Comment(),
-        details=(_DESCRIBE,),
+        details=(DESCRIBE_QUERY,),
         max_length=255,
     )
     """Middle name of a person."""
@@ -156,10 +162,10 @@ class UserSpec(SnowflakeSpec):
     """Where the public key for key-pair authentication is."""
     rsa_public_key_value: str | None = prop(
         "RSA_PUBLIC_KEY",
-        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY"),
+        observe=null_as(None, describe_property("RSA_PUBLIC_KEY")),
         codec=PublicKeyCodec(),
         check=_user_fields.check_public_key,
-        details=(_DESCRIBE,),
+        details=(DESCRIBE_QUERY,),
         secret=True,
         max_length=16_384,
     )
@@ -168,10 +174,10 @@ class UserSpec(SnowflakeSpec):
     """Where the second public key is, which serves beside the first one while keys are rotated."""
     rsa_public_key2_value: str | None = prop(
         "RSA_PUBLIC_KEY_2",
-        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY_2"),
+        observe=null_as(None, describe_property("RSA_PUBLIC_KEY_2")),
         codec=PublicKeyCodec(),
         check=_user_fields.check_public_key,
-        details=(_DESCRIBE,),
+        details=(DESCRIBE_QUERY,),
         secret=True,
         max_length=16_384,
     )
@@ -292,7 +298,7 @@ USER = Kind(
     sensitive=frozenset({"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"}),
     always_shown=frozenset({"login_name", "owner"}),
     details={
-        _DESCRIBE: _describe_query,
+        DESCRIBE_QUERY: _describe_query,
         _user_fields.WORKLOAD_IDENTITY_DETAIL: _user_fields.workload_identity_query,
     },
     # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.

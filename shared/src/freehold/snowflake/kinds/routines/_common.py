@@ -22,7 +22,16 @@ from freehold.base.identifiers import quote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, LogLevel
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
-from freehold.snowflake.model.fields import checked, clause, custom, parameter, prop
+from freehold.snowflake.model.fields import (
+    alter_secure,
+    checked,
+    clause,
+    custom,
+    keyword_clause,
+    parameter,
+    prop,
+    secure,
+)
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
@@ -150,7 +159,7 @@ class RoutineSpec(InSchemaSpec):
 
     arguments: list[RoutineArgument] | None = _described_clause(
         change=Change.RECREATE,
-        render=argument_definitions,
+        clause=argument_definitions,
         codec=ArgumentsCodec(),
         observe=observe_arguments,
         source="describe.signature",
@@ -162,7 +171,7 @@ class RoutineSpec(InSchemaSpec):
     another one, which takes a resource of its own."""
     returns: str = _described_clause(
         "RETURNS",
-        render=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
+        clause=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
         codec=ReturnTypeCodec(),
         observe=owner_only_property("returns"),
         source="describe.returns",
@@ -175,7 +184,7 @@ class RoutineSpec(InSchemaSpec):
     """What comes back: a data type, or TABLE (<column> <type>, ...)."""
     returns_not_null: bool | None = _described_clause(
         "NOT NULL",
-        render=lambda value: sql.keywords("NOT NULL") if value else None,
+        clause=lambda value: sql.keywords("NOT NULL") if value else None,
         codec=Boolean(),
         observe=lambda observation: _returns_not_null(owner_only_property("returns")(observation)),
         source="describe.returns",
@@ -185,7 +194,7 @@ class RoutineSpec(InSchemaSpec):
     """Whether it promises never to return NULL. Snowflake trusts the promise."""
     null_input_behavior: NullInputBehavior | None = _described_clause(
         change=Change.RECREATE,
-        render=_NULL_INPUT_CODEC.render,
+        clause=_NULL_INPUT_CODEC.render,
         codec=_NULL_INPUT_CODEC,
         observe=owner_only_property("null handling"),
         source="describe.null handling",
@@ -194,7 +203,7 @@ class RoutineSpec(InSchemaSpec):
     """Whether it is called when an argument is NULL, or NULL comes back at once. STRICT means the latter."""
     volatility: Literal["VOLATILE", "IMMUTABLE"] | None = _described_clause(
         change=Change.RECREATE,
-        render=sql.keywords,
+        clause=sql.keywords,
         codec=Choice(quoted=False),
         observe=owner_only_property("volatility"),
         source="describe.volatility",
@@ -213,17 +222,14 @@ class RoutineSpec(InSchemaSpec):
     """Whether it may write to the console."""
 
 
+def _alter_secure_if_changed(target: Target, desired: object, observed: object) -> Sequence[Sql]:
+    return () if bool(desired) == observed else alter_secure(target, desired, observed)
+
+
 class FunctionSpec(RoutineSpec):
     """A function."""
 
-    secure: bool | None = custom(
-        alter=lambda target, desired, observed: _alter_secure(target, desired=desired, observed=observed),
-        observe=column("is_secure"),
-        source="show.is_secure",
-        codec=Boolean(),
-        clause=lambda value: sql.keywords("SECURE") if value else None,
-        position=ClausePosition.BEFORE_TYPE,
-    )
+    secure: bool | None = secure(_alter_secure_if_changed)
     """Whether only its owner can read what it does."""
 
 
@@ -232,7 +238,7 @@ class ProcedureSpec(RoutineSpec):
 
     secure: bool | None = clause(
         "SECURE",
-        render=lambda value: sql.keywords("SECURE") if value else None,
+        clause=keyword_clause("SECURE"),
         codec=Boolean(),
         observe=column("is_secure"),
         source="show.is_secure",
@@ -240,12 +246,6 @@ class ProcedureSpec(RoutineSpec):
         position=ClausePosition.BEFORE_TYPE,
     )
     """Whether only its owner can read what it does."""
-
-
-def _alter_secure(target: Target, *, desired: bool | None, observed: object) -> Sequence[Sql]:
-    if bool(desired) == observed:
-        return ()
-    return (target.alter(sql.keywords("SET SECURE" if desired else "UNSET SECURE")),)
 
 
 ExecuteAs = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]
@@ -403,7 +403,7 @@ def body_field(*, required: bool = True) -> Any:
     """Declare the body field."""
     return clause(
         "AS",
-        render=lambda value: sql.sql("AS {source}", source=sql.source_literal(value)),
+        clause=lambda value: sql.sql("AS {source}", source=sql.source_literal(value)),
         codec=BodyCodec(),
         observe=owner_only_property("body"),
         source="describe.body",

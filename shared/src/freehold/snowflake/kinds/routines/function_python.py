@@ -40,7 +40,7 @@ class FunctionPythonSpec(_common.FunctionSpec):
     """The package of Snowpark, which functions can do without: snowflake-snowpark-python, with or without ==VERSION. It
     takes the place of one in packages."""
     artifact_repository: str | None = clause(
-        "ARTIFACT_REPOSITORY", render=handlers.repository_clause, check=split_in_schema
+        "ARTIFACT_REPOSITORY", clause=handlers.repository_clause, check=split_in_schema
     )
     """Repository that packages come from, by its fully-qualified name. Snowflake doesn't tell it afterwards."""
     handler: str = handlers.handler()

@@ -20,7 +20,12 @@ from freehold.base import sql
 from freehold.base.identifiers import qualified, split, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
-from freehold.snowflake.kinds.common.column_policies import AttachedPolicy, MaskingPolicyUse, PolicyUse
+from freehold.snowflake.kinds.common.column_policies import (
+    AttachedPolicy,
+    ColumnWithPolicies,
+    MaskingPolicyUse,
+    PolicyUse,
+)
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import attribute, checked, ref, tags
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
@@ -71,7 +76,7 @@ class ColumnIdentity(Model):
         return f"IDENTITY START {self.start} INCREMENT {self.increment}{order}"
 
 
-class TableColumn(Model):
+class TableColumn(ColumnWithPolicies):
     """A column."""
 
     model_config = ConfigDict(
@@ -122,16 +127,6 @@ class TableColumn(Model):
         if self.identity:
             return str(self.identity)
         return f"{qualified(split(self.sequence))}.NEXTVAL" if self.sequence else self.default
-
-    @property
-    def masking(self) -> AttachedPolicy | None:
-        """The masking policy, with its USING columns other than this column."""
-        use = self.masking_policy
-        return column_policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
-
-    @property
-    def projection(self) -> AttachedPolicy | None:
-        return column_policies.from_spec(self.projection_policy) if self.projection_policy else None
 
 
 @dataclass(frozen=True, slots=True)

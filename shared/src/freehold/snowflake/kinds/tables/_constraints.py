@@ -251,9 +251,9 @@ def _definition(constraint: Constraint) -> Sql:
     if constraint.check is not None:
         return sql.sql("CONSTRAINT {name} CHECK ({check})", name=name, check=lexer.to_sql(constraint.check))
     desired = canonical_constraint(constraint)
-    columns = _column_list(desired.columns)
+    columns = sql.identifier_list(desired.columns)
     clause = sql.sql(
-        "CONSTRAINT {name} {type} ({columns})",
+        "CONSTRAINT {name} {type} {columns}",
         name=name,
         type=sql.keywords(_SQL_KEYWORDS[desired.type]),
         columns=columns,
@@ -262,9 +262,5 @@ def _definition(constraint: Constraint) -> Sql:
         return clause
     table = sql.identifier(*desired.table)
     return sql.sql(
-        "{own} REFERENCES {table} ({columns})", own=clause, table=table, columns=_column_list(desired.referenced)
+        "{own} REFERENCES {table} {columns}", own=clause, table=table, columns=sql.identifier_list(desired.referenced)
     )
-
-
-def _column_list(columns: Iterable[str]) -> Sql:
-    return sql.join(map(sql.identifier, columns), ", ")

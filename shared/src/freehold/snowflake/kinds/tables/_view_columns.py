@@ -19,7 +19,7 @@ from freehold.base.identifiers import split_in_schema, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
-    AttachedPolicy,
+    ColumnWithPolicies,
     MaskingPolicyUse,
     PolicyUse,
     references_query,
@@ -27,16 +27,16 @@ from freehold.snowflake.kinds.common.column_policies import (
 from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff
 from freehold.snowflake.kinds.tables._columns import MASKING, PROJECTION, ObservedColumn, policy_clause
 from freehold.snowflake.model.codecs import Codec, ScheduleCodec
-from freehold.snowflake.model.fields import attribute, checked, custom
+from freehold.snowflake.model.fields import attribute, checked, custom, diffed
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
-from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, Property, Target
+from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, Target
 from freehold.snowflake.sql.datatypes import DataType
 
 _PLACEHOLDER_TYPE = DataType("VARIANT")
 """Placeholder type for view columns, whose real type depends on the query."""
 
 
-class ViewColumn(Model):
+class ViewColumn(ColumnWithPolicies):
     """A column of a view."""
 
     name: Name
@@ -51,16 +51,6 @@ class ViewColumn(Model):
     @property
     def previous_name(self) -> None:
         """Always None, because view columns cannot be renamed."""
-
-    @property
-    def masking(self) -> AttachedPolicy | None:
-        """The masking policy, with its USING columns other than this column."""
-        use = self.masking_policy
-        return column_policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
-
-    @property
-    def projection(self) -> AttachedPolicy | None:
-        return column_policies.from_spec(self.projection_policy) if self.projection_policy else None
 
 
 class ViewColumnsCodec(Codec):
@@ -208,8 +198,7 @@ class DataMetric(Model):
 
 def _metric_call(function: Sequence[str], columns: Sequence[str]) -> Sql:
     """Build `"DB"."S"."F" ON ("A", "B")`, which identifies a data metric on a view."""
-    listed = sql.join(map(sql.identifier, columns), ", ")
-    return sql.sql("{function} ON ({columns})", function=sql.identifier(*function), columns=listed)
+    return sql.sql("{function} ON {columns}", function=sql.identifier(*function), columns=sql.identifier_list(columns))
 
 
 def _declared_call(metric: DataMetric) -> Sql:
@@ -257,12 +246,12 @@ def _diff_metrics(spec: Any, current: Mapping[Sql, bool | None], tracked: Collec
 
 def data_metric_functions_field() -> Any:
     """Declare the dataMetricFunctions field."""
-    prop = Property(
+    return diffed(
+        _diff_metrics,
         codec=_DataMetricsCodec(),
         observe=lambda observation: (observation.details or {}).get(_METRICS_DETAIL, UNKNOWN),
         source="DATA_METRIC_FUNCTION_REFERENCES",
-        create=False,
-        diff=_diff_metrics,
         details=(_METRICS_DETAIL,),
+        min_length=1,
+        max_length=100,
     )
-    return Field(default=None, json_schema_extra=prop, min_length=1, max_length=100)

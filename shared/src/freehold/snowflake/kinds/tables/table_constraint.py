@@ -224,11 +224,11 @@ def _add(binding: Binding, spec: Any) -> Sql:
         sql.keywords("ADD"),
         _constraint_clause(binding),
         sql.keywords(bindings.parse_constraint(binding).type),
-        _column_list(spec.columns),
+        sql.identifier_list(spec.columns),
     ]
     if target := spec.foreign_key_properties:
         table = sql.identifier(*split(target.references_table_name))
-        parts += [sql.sql("REFERENCES {table}", table=table), _column_list(target.references_columns)]
+        parts += [sql.sql("REFERENCES {table}", table=table), sql.identifier_list(target.references_columns)]
         options = (("MATCH", target.match), ("ON UPDATE", target.on_update), ("ON DELETE", target.on_delete))
         parts += [sql.keywords(f"{word} {value}") for word, value in options if value]
     if spec.properties:
@@ -236,10 +236,6 @@ def _add(binding: Binding, spec: Any) -> Sql:
     if spec.comment:
         parts.append(sql.sql("COMMENT {text}", text=sql.literal(spec.comment)))
     return _alter(binding, sql.join(parts))
-
-
-def _column_list(columns: Sequence[str]) -> Sql:
-    return sql.sql("({all})", all=sql.join(map(sql.identifier, columns), ", "))
 
 
 def _property_keywords(properties: ConstraintProperties) -> Iterator[str]:

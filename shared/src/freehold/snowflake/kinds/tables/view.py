@@ -3,23 +3,29 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import partial
 from itertools import pairwise
 
 from freehold.api.resource import Domain, only_when
-from freehold.base import sql
-from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, PolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
 from freehold.snowflake.kinds.tables._columns import DETAIL, observe_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.model import composite_fields
-from freehold.snowflake.model.codecs import Boolean
-from freehold.snowflake.model.fields import clause, comment, custom, items, prop, tags, unsupported
+from freehold.snowflake.model.fields import (
+    clause,
+    comment,
+    items,
+    keyword_clause,
+    prop,
+    secure,
+    tags,
+    unsupported,
+)
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, column
+from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -28,14 +34,6 @@ from freehold.snowflake.sql import lexer
 _BROKEN_VIEW_ERRORS = frozenset({2037, 2057})
 """Errors from DESCRIBE, which compiles the view, when a source object is missing or its columns have changed."""
 _RECURSIVE = re.compile(r"\s*CREATE\s+(?:\w+\s+){0,4}RECURSIVE\s+VIEW\b")
-
-
-def _secure_clause(value: bool) -> Sql | None:
-    return sql.keywords("SECURE") if value else None
-
-
-def _recursive_clause(value: bool) -> Sql | None:
-    return sql.keywords("RECURSIVE") if value else None
 
 
 def _observe_recursive(observation: Observation) -> object:
@@ -50,25 +48,14 @@ def _observe_recursive(observation: Observation) -> object:
     return UNKNOWN if not text or "RECURSIVE" in text else False
 
 
-def _alter_secure(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.keywords("SET SECURE" if desired else "UNSET SECURE")),)
-
-
 class ViewSpec(InSchemaSpec):
     """A query under a name."""
 
-    secure: bool | None = custom(
-        alter=_alter_secure,
-        observe=column("is_secure"),
-        source="show.is_secure",
-        clause=_secure_clause,
-        codec=Boolean(),
-        position=ClausePosition.BEFORE_TYPE,
-    )
+    secure: bool | None = secure()
     """Whether its query is shown to its owner alone, and nothing of what it filters out can be guessed."""
     recursive: bool | None = clause(
         "RECURSIVE",
-        render=_recursive_clause,
+        clause=keyword_clause("RECURSIVE"),
         observe=_observe_recursive,
         source="show.text",
         change=Change.RECREATE,

@@ -76,8 +76,8 @@ from freehold_controllers.snowflake.managed.connector import Connector
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_name
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
-from freehold_controllers.snowflake.managed.shard_key import shard_key
 from freehold_controllers.snowflake.rate_limits import AccountRateLimits, RateLimitSharing
+from freehold_controllers.snowflake.shard_key import shard_key
 
 ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
 """Reconciler factories for the resource types of a domain that are not Snowflake objects."""

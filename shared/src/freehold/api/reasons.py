@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import timedelta
 from enum import StrEnum
 
 
@@ -198,6 +199,7 @@ class Blocked:
         retryable: The cause may resolve itself, regardless of `reason`.
         waiting: The step is waiting for a dependency and has not failed.
         delay_first_retry: Back off before the first retry as well.
+        pause_for: The external system is unavailable, so all resources that use it wait this long.
         suppress_event: The cause is already being handled, so no warning Event is needed.
         condition: Type of an additional condition to set to False.
         trace: IDs that differ on each attempt, for the Event and the log.
@@ -210,6 +212,7 @@ class Blocked:
     retryable: bool = False
     waiting: bool = False
     delay_first_retry: bool = False
+    pause_for: timedelta | None = None
     suppress_event: bool = False
     condition: str | None = None
     trace: str = ""

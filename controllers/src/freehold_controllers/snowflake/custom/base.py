@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import logging
-from abc import ABC, abstractmethod
+from abc import abstractmethod
 from collections.abc import Sequence
-from datetime import timedelta
 from typing import TypeVar
 
 from pydantic import ValidationError
@@ -13,25 +11,22 @@ from pydantic import ValidationError
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.common import Status
 from freehold.api.model import Model, format_validation_error
-from freehold.api.reasons import RETRYABLE, Blocked, Reason
+from freehold.api.reasons import Blocked, Reason
+from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
 from freehold.claims.model import Holder
 from freehold.custom_kind import CustomKind
-from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.client.errors import CircuitOpen, ConfigurationError, SnowflakeError
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.reconciler import Reconciler
 from freehold_controllers.common.status import StatusWriter
-from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
+from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
-from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
+from freehold_controllers.snowflake.managed.errors import explain_error
 
 M = TypeVar("M", bound=Model)
-
-_log = logging.getLogger(__name__)
 
 
 class ReconcileContext:
@@ -94,69 +89,35 @@ class ReconcileContext:
             self.status.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)
         return await acquire_claims(deps, self, identities, account_name)
 
-    async def release(self) -> None:
-        """Release all claims, then remove the finalizer. In this order, a crash leads to a retry."""
-        deps = self.deps
-        for claim in await deps.store.list_by_holder(self.holder):
-            await deps.store.delete(claim)
-        await finalizers.remove(deps.kube, self.custom_kind.resource.path, self.resource, deps.manager)
 
-
-class CustomReconciler(ABC):
-    """Base class for the reconciler of one custom kind."""
+class CustomReconciler(Reconciler[ReconcileContext]):
+    """Base class for the reconciler of one custom kind that holds claims."""
 
     custom_kind: CustomKind
 
     def __init__(self, deps: Dependencies) -> None:
+        super().__init__(deps, read_only=deps.read_only)
         self._deps = deps
 
     @abstractmethod
-    async def reconcile(self, ctx: ReconcileContext) -> Result:
-        """Bring the external state in line with the spec.
+    async def clean_up(self, ctx: ReconcileContext) -> None:
+        """Undo the external changes of a resource that is being deleted. Raises the same errors as `reconcile`."""
 
-        Raises:
-            ReconcileError: The reconcile is blocked.
-            SnowflakeError: Snowflake returned an error or did not respond.
-            ConfigurationError: The ProviderConfig cannot be used to log in.
-            ApiError: A request to the API server failed.
-        """
+    async def finalize(self, ctx: ReconcileContext) -> Result:
+        if FINALIZER in ctx.resource.finalizers:
+            await self.clean_up(ctx)
+            for claim in await self._deps.store.list_by_holder(ctx.holder):
+                await self._deps.store.delete(claim)
+        return Result()
 
-    @abstractmethod
-    async def finalize(self, ctx: ReconcileContext) -> None:
-        """Clean up after a resource that is being deleted, and release it. Raises the same errors as `reconcile`."""
+    def resource_type(self, _key: Key) -> ResourceType:
+        return self.custom_kind.resource.path
 
-    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
-        """Reconcile or finalize one resource.
+    def begin(self, resource: Object, _not_before: float) -> ReconcileContext:
+        return ReconcileContext(self._deps, self.custom_kind, resource)
 
-        Raises:
-            RetryableError: A retry may succeed. The failure is already reported in the status.
-            ApiError: A request to the API server failed.
-        """
-        deps = self._deps
-        deps.tracker.forget(key)
-        try:
-            resource = await deps.kube.get(self.custom_kind.resource.path, key.name, key.namespace)
-        except NotFound:
-            return Forget()
-        ctx, pause = ReconcileContext(deps, self.custom_kind, resource), None
-        try:
-            if not resource.deleting:
-                return await self.reconcile(ctx)
-            if FINALIZER in resource.finalizers:
-                await self.finalize(ctx)
-            return Result()
-        except ReconcileError as failure:
-            blocked: Blocked = failure
-        except (SnowflakeError, ConfigurationError) as error:
-            blocked = (deletion_blocked_by_error if resource.deleting else blocked_by_error)(
-                error, self.custom_kind.name
-            )
-            pause = PauseGroup(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
-        if resource.deleting:
-            blocked = deletion_blocked(blocked, read_only=deps.read_only)
+    def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
+        return explain_error(error, self.custom_kind.name, deleting=ctx.resource.deleting)
+
+    async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
         await ctx.status.report_blocked(blocked)
-        if pause:
-            return pause
-        if blocked.retryable or blocked.reason in RETRYABLE:
-            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
-        return Result(requeue_after=STALLED_RESYNC_INTERVAL)

@@ -56,13 +56,12 @@ class FieldExportReconciler(CustomReconciler):
         )
         return Result(interval=parse_duration(spec.refresh_interval))
 
-    async def finalize(self, ctx: ReconcileContext) -> None:
+    async def clean_up(self, ctx: ReconcileContext) -> None:
         if self._deps.read_only:
             raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the key stays")
         # A target that was never written needs no cleanup, and therefore no permission.
         if not ctx.abandoned and ctx.resource.status.get("target"):
             await _ExportTarget(ctx, ctx.parse_spec(FieldExportSpec).to).clear()
-        await ctx.release()
 
     async def _read_value(self, ctx: ReconcileContext, spec: FieldExportSpec) -> str:
         """Return the source value as a string. While it is unavailable, raise and keep the last exported value."""

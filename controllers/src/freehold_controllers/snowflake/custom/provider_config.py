@@ -40,6 +40,7 @@ from freehold.snowflake.provider.config import (
     confirmation_error,
 )
 from freehold_controllers.common import finalizers, status
+from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret, credentials_secret_name
 from freehold_controllers.common.status import (
     CIRCUIT_OPEN,
@@ -57,7 +58,6 @@ from freehold_controllers.snowflake.managed.connector import config_revision
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.read_only import read_only_finalizer_result
-from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
 
 
 class ProtectionError(Exception):

@@ -208,7 +208,7 @@ class SQLStatementReconciler(CustomReconciler):
         intervals = self._deps.connector.intervals(*_provider_ref(ctx, spec))
         return Result(interval=intervals.resync)
 
-    async def finalize(self, ctx: ReconcileContext) -> None:
+    async def clean_up(self, ctx: ReconcileContext) -> None:
         deps = self._deps
         spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
         if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
@@ -216,7 +216,6 @@ class SQLStatementReconciler(CustomReconciler):
                 await self._revert(ctx, spec, claim)
         if deps.read_only:
             raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays")
-        await ctx.release()
 
     async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
         """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""

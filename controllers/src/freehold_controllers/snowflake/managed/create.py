@@ -1,11 +1,22 @@
-"""Creation of Snowflake objects.
+"""Creation of Snowflake objects, and recovery from a crash during CREATE.
 
-A plain CREATE lets Snowflake decide races for a name. Each attempt is first recorded in the claim.
+A plain CREATE lets Snowflake decide races for a name. `_attempt_create` takes three steps: record the attempt and its
+time window in the claim, send the CREATE, and record proof of ownership in the claim.
+
+A crash or a lost response between the first step and the last leaves the attempt pending. The next reconcile therefore
+observes the object first, and `planner/decide.py` decides:
+
+- The object is missing: `Create` again. `InFlightStatements` in `external.py` delays this while a CREATE from another
+  replica may still be running.
+- It was created within the window (`matches_pending_create` in `planner/state.py`) and our role owns it:
+  `RecordOwnership`, which `take_ownership` carries out.
+- Any other object is foreign. It is reported, and never altered or dropped unless the spec asks to adopt it.
 """
 
 from __future__ import annotations
 
 import logging
+from collections.abc import Hashable
 from dataclasses import replace
 from datetime import timedelta
 from typing import Literal, TypeVar
@@ -20,12 +31,14 @@ from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.planner.state import NameTaken, ObservedState, has_pending_create
+from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create
 from freehold.snowflake.planner.statements import build_create, build_create_grant
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
 
 V = TypeVar("V")
 
@@ -33,6 +46,31 @@ _log = logging.getLogger(__name__)
 
 
 async def create(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    writer: ManagedStatusWriter,
+) -> ObservedState:
+    """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does."""
+    before, timeout = handle.spec, managed.kind.statement_limit
+    if not deps.in_flight.may_create(handle.uid, before.mark, timeout):
+        message = f"a CREATE of {client.target} by another process may still be under way, which must be over first"
+        raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
+    window = deps.in_flight.create_window(timeout)
+    state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
+    if isinstance(state, NameTaken):
+        deps.taken_names.add(handle.uid, _request_key(managed, client))
+    if handle.spec.evidence != before.evidence:
+        _clear_in_flight_alter(deps, handle, before)
+        if before.evidence and not before.intent:
+            writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} had disappeared and was created anew")
+        else:
+            writer.record_event(Reason.CREATED, f"{client.target} was created")
+    return state
+
+
+async def _attempt_create(
     client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec, *, window: timedelta, force_new: str | None = None
 ) -> ObservedState:
     """Try to create the object.
@@ -92,6 +130,41 @@ async def create(
     await record_ownership(client, handle, "created", observed, force_new=force_new, value_hash=desired_hash)
     await _run_post_create_steps(client, handle, spec)
     return await client.observe_or_absence("deep", handle.spec.evidence)
+
+
+async def take_ownership(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    writer: ManagedStatusWriter,
+    origin: Literal["created", "adopted"],
+    observed: Observation,
+) -> None:
+    """Record ownership of an existing object, which is adopted or was created just before a crash or lost response."""
+    before = handle.spec
+    await record_ownership(client, handle, origin, observed, force_new=managed.force_new)
+    _clear_in_flight_alter(deps, handle, before)
+    writer.record_event(Reason.ADOPTED if origin == "adopted" else Reason.CREATED, f"{client.target} was {origin}")
+
+
+def with_taken_name(
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, handle: ClaimHandle, state: ObservedState
+) -> ObservedState:
+    """Return `NameTaken` for an invisible object if a recent CREATE found the name taken, otherwise `state`."""
+    taken = state is Absence.UNPROVED and deps.taken_names.contains(handle.uid, _request_key(managed, client))
+    return NameTaken() if taken else state
+
+
+def _request_key(managed: ManagedResource, client: ExternalClient) -> Hashable:
+    """Return the `NameTakenCache` key. A CREATE with an unchanged key is assumed to fail the same way."""
+    return managed.object.generation, reconcile_request(managed.object), client.role
+
+
+def _clear_in_flight_alter(deps: Dependencies, handle: ClaimHandle, before: ClaimSpec) -> None:
+    """Record that no CREATE OR ALTER can be in flight for an object that had no owner until now."""
+    if before.evidence is None:
+        deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
 
 
 async def record_ownership(

@@ -1,4 +1,14 @@
-"""Deletion of a resource: drop the objects it provably owns, release its claims and remove its finalizer.
+"""Deletion of a resource: drop the objects it provably owns and release its claims.
+
+A DROP is sent only if it passes three checks, in this order:
+
+1. `delete`: the kind's CRD is not being deleted.
+2. `decide_deletion` in `planner/decide_deletion.py` returns `Drop`: the claim proves that the observed object is ours,
+   and no policy or annotation retains it.
+3. `find_drop_blocker` in `drop.py` finds no lockout, drop cap or content. Child resources block it even earlier.
+
+`_observe_and_drop` runs the last two. It also checks that the ProviderConfig may be used and leads to the claim's
+account. `drop` in `drop.py` then sends the statement.
 
 Deletion does not depend on references, the original permissions or the rest of the spec, because these may be gone.
 """
@@ -30,9 +40,9 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import drop, prepare, update
-from freehold_controllers.snowflake.managed.batch import run_all
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
+from freehold_controllers.snowflake.managed.errors import run_all
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.read_only import (
     read_only_claim_result,
@@ -45,7 +55,7 @@ _MAX_DECISIONS = 4
 
 
 async def delete(deps: Dependencies, managed: ManagedResource) -> None:
-    """Drop the objects that the resource owns, then remove its finalizer.
+    """Drop, release or transfer all objects of the resource. On return, its finalizer can be removed.
 
     Raises:
         ReconcileError: An object cannot be dropped yet.
@@ -60,11 +70,9 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
         held = await deps.store.list_by_holder(managed.holder)
-        await run_all([partial(revoke_stale, deps, managed, each) for each in held])
+        await run_all([partial(remove_claimed, deps, managed, each) for each in held])
     if deps.read_only:
         raise ReconcileError.of(read_only_finalizer_result())
-    # Remove the finalizer last, so that a failure above leads to a retry.
-    await finalizers.remove(deps.kube, path, managed.object, deps.manager)
 
 
 async def _release_unused_claims(deps: Dependencies, managed: ManagedResource) -> None:
@@ -74,7 +82,7 @@ async def _release_unused_claims(deps: Dependencies, managed: ManagedResource) -
             await deps.store.delete(claim)
 
 
-async def revoke_stale(deps: Dependencies, managed: ManagedResource, claim: Claim) -> None:
+async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Claim) -> None:
     """Drop, release or transfer one claim of a deleted resource, or of a binding that was removed from the spec.
 
     Args:
@@ -92,7 +100,7 @@ async def revoke_stale(deps: Dependencies, managed: ManagedResource, claim: Clai
         target=managed.kind.target_for(identity.name),
         claim=claim.spec,
         role="",
-        in_flight=drop.in_flight_statement(deps, claim.uid, claim.spec, managed),
+        in_flight=deps.in_flight.find(claim.uid, claim.spec, managed.kind, managed.spec),
         transfer_target=await _find_transfer_target(deps, managed, identity),
     )
     inputs = await drop.apply_deletion_settings(deps, managed, inputs)

@@ -1,4 +1,11 @@
-"""Dropping of owned objects, for both deletion and recreation: blockers, the drop cap and the DROP itself.
+"""The last checks before a DROP, and the DROP itself.
+
+Two decisions lead here, and both require proof of ownership: `Drop` from `planner/decide_deletion.py` (by way of
+`delete.py`) and `Recreate` from `planner/decide.py` (by way of `reconciler.py`).
+
+- `find_drop_blocker` checks for lockout, the drop cap and content. The content queries are in `observer/preflight.py`.
+- `check_recreatable` adds the checks that `delete.py` has already made for a deletion.
+- `drop` records the intent in the claim, verifies that the object is still the same instance, and sends the statement.
 
 If a ProviderConfig has a drop cap, the time of each DROP is first written to its status by compare-and-set. The count
 is therefore shared by all controllers and survives restarts.
@@ -17,7 +24,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
 from freehold.base.sql import Sql
-from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.model import CLAIM
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -49,74 +56,55 @@ _MAX_STATUS_WRITE_ATTEMPTS = 10
 """Maximum number of tries to write a ProviderConfig's status when updates conflict."""
 
 
-def drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
-    """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
-    config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
-    return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
-
-
-async def reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
-    """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
-
-    Returns:
-        The recorded time, or None if no cap applies.
-
-    Raises:
-        ReconcileError: The cap is reached.
-        ApiError: A request to the API server failed.
-    """
-    namespace, name = managed.provider
-    if not managed.kind.holds_data:
-        return None
-    now = deps.now
-    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
-        try:
-            config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
-        except NotFound:
-            return None
-        if hourly_drop_limit(config) is None:
-            return None
-        if blocked := check_drop_limit(config, now):
-            raise ReconcileError.of(blocked)
-        try:
-            await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
-        except Conflict:
-            continue
-        return now
-    raise ReconcileError(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True)
-
-
-async def cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
-    """Remove the entry that `reserve_drop` returned, after the DROP is known to have had no effect."""
-    if reserved_at is None:
-        return
-    namespace, name = managed.provider
-    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
-        config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
-        try:
-            await _write_recent_drops(
-                deps, config, [each for each in recent_drops(config, deps.now) if each != reserved_at]
-            )
-        except Conflict:
-            continue
-        return
-
-
-async def _write_recent_drops(deps: Dependencies, config: Object, drops: Sequence[datetime]) -> None:
-    # Keep at most as many entries as the cap, because a confirmation allows any number of drops.
-    kept = drops[len(drops) - min(len(drops), hourly_drop_limit(config) or 0) :]
-    body = {
-        "metadata": {"resourceVersion": config.resource_version},
-        "status": {"recentDrops": [each.isoformat().replace("+00:00", "Z") for each in kept] or None},
-    }
-    path, manager = PROVIDER_CONFIG.path, deps.manager
-    await deps.kube.patch(path, config.name, config.namespace, body, subresource="status", field_manager=manager)
-
-
 _log = logging.getLogger(__name__)
 
 _MAX_TRACKED_CHILDREN = 5
 """Number of child resources to watch while they block a drop."""
+
+
+async def find_drop_blocker(
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput
+) -> Blocked | None:
+    """Return the reason the object cannot be dropped now, or None."""
+    if blocked := _lockout_blocker(deps, client, inputs):
+        return blocked
+    # Check the cap before any query, because a resource that waits for it is retried often.
+    if blocked := _drop_cap_blocker(deps, managed):
+        return blocked
+    return await preflight.find_drop_blocker(client, inputs, _tracked_fields(managed), force=managed.force_destroy)
+
+
+def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
+    if inputs.kind.locks_out is None or inputs.claim is None:
+        return None
+    account = inputs.claim.identity.account.key
+    configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
+    users = {each.status.get("user") for each in configs if (each.status.get("account") or {}).get("key") == account}
+    return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, {client.user, *users})
+
+
+async def check_recreatable(
+    deps: Dependencies, managed: ManagedResource, identity: Identity, client: ExternalClient, inputs: ReconcileInput
+) -> None:
+    """Check that an object can be dropped for recreation. The blockers are the same as for deletion.
+
+    Raises:
+        ReconcileError: The drop is blocked.
+    """
+    if await crd_terminating(deps, managed.kind.resource.path):
+        blocked: Blocked | None = Blocked(
+            Reason.DELETE_BLOCKED, f"the definition of kind {managed.kind.name} is being deleted"
+        )
+    elif (
+        reason := retention_reason(annotated := await apply_deletion_settings(deps, managed, inputs))
+        or annotated.invalid_annotation
+    ):
+        blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} stays: {reason}")
+    else:
+        child_names = child_resources(deps, managed, identity)
+        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
+    if blocked is not None:
+        raise ReconcileError.of(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
 
 
 async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
@@ -143,26 +131,6 @@ async def apply_deletion_settings(
     deps.tracker.track(managed.key, Key(PROVIDER_CONFIG.kind, *managed.provider))
     config = await deps.store.get(PROVIDER_CONFIG.path, *managed.provider)
     return state.apply_annotations(inputs, managed.holder, managed.object.annotations, config)
-
-
-def in_flight_statement(
-    deps: Dependencies, uid: str, claim: ClaimSpec, managed: ManagedResource
-) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
-    """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
-    timeout = managed.kind.statement_limit
-    if claim.intent is not None and deps.in_flight.is_in_flight(uid, "DROP", timeout):
-        return "DROP"
-    attempt = claim.mark
-    if attempt is not None and attempt.since is not None and deps.in_flight.is_in_flight(uid, attempt.attempt, timeout):
-        return "CREATE"
-    uses_create_or_alter = claim.evidence is not None and (
-        managed.kind.needs_create_or_alter or managed.spec.management_policies.create_or_alter
-    )
-    return (
-        "CREATE OR ALTER"
-        if uses_create_or_alter and deps.in_flight.is_in_flight(uid, "CREATE OR ALTER", timeout)
-        else None
-    )
 
 
 def child_resources(deps: Dependencies, managed: ManagedResource, identity: Identity) -> list[str]:
@@ -192,51 +160,6 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
     ]
 
 
-async def find_drop_blocker(
-    deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput
-) -> Blocked | None:
-    """Return the reason the object cannot be dropped now, or None."""
-    if blocked := _lockout_blocker(deps, client, inputs):
-        return blocked
-    # Check the cap before any query, because a resource that waits for it is retried often.
-    if blocked := drop_cap_blocker(deps, managed):
-        return blocked
-    return await preflight.find_drop_blocker(client, inputs, _tracked_fields(managed), force=managed.force_destroy)
-
-
-def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
-    if inputs.kind.locks_out is None or inputs.claim is None:
-        return None
-    account = inputs.claim.identity.account.key
-    configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
-    users = {each.status.get("user") for each in configs if (each.status.get("account") or {}).get("key") == account}
-    return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, {client.user, *users})
-
-
-async def check_droppable(
-    deps: Dependencies, managed: ManagedResource, identity: Identity, client: ExternalClient, inputs: ReconcileInput
-) -> None:
-    """Check that an object can be dropped for recreation. The blockers are the same as for deletion.
-
-    Raises:
-        ReconcileError: The drop is blocked.
-    """
-    if await crd_terminating(deps, managed.kind.resource.path):
-        blocked: Blocked | None = Blocked(
-            Reason.DELETE_BLOCKED, f"the definition of kind {managed.kind.name} is being deleted"
-        )
-    elif (
-        reason := retention_reason(annotated := await apply_deletion_settings(deps, managed, inputs))
-        or annotated.invalid_annotation
-    ):
-        blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} stays: {reason}")
-    else:
-        child_names = child_resources(deps, managed, identity)
-        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
-    if blocked is not None:
-        raise ReconcileError.of(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
-
-
 async def drop(
     deps: Dependencies,
     managed: ManagedResource,
@@ -257,7 +180,7 @@ async def drop(
         SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
     # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
-    reserved_at = await reserve_drop(deps, managed)
+    reserved_at = await _reserve_drop(deps, managed)
     # After a crash, the intent shows that Freehold may have dropped the object.
     await handle.record_intent(statement, observed.created_on)
     # Observe again, because the checks and writes above took time.
@@ -358,8 +281,72 @@ async def _cancel_drop(
 ) -> None:
     """Undo the bookkeeping for a DROP that had no effect."""
     deps.in_flight.finish(handle.uid, "DROP")
-    await cancel_drop_reservation(deps, managed, reserved_at)
+    await _cancel_drop_reservation(deps, managed, reserved_at)
     intent = handle.spec.intent
     # Keep a RECREATE intent if the object was dropped externally, because it must still be created again.
     if not (intent and intent.statement == "RECREATE" and isinstance(current, Absence)):
         await handle.clear_intent()
+
+
+def _drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
+    """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
+    config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
+    return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
+
+
+async def _reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
+    """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
+
+    Returns:
+        The recorded time, or None if no cap applies.
+
+    Raises:
+        ReconcileError: The cap is reached.
+        ApiError: A request to the API server failed.
+    """
+    namespace, name = managed.provider
+    if not managed.kind.holds_data:
+        return None
+    now = deps.now
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
+        try:
+            config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
+        except NotFound:
+            return None
+        if hourly_drop_limit(config) is None:
+            return None
+        if blocked := check_drop_limit(config, now):
+            raise ReconcileError.of(blocked)
+        try:
+            await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
+        except Conflict:
+            continue
+        return now
+    raise ReconcileError(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True)
+
+
+async def _cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
+    """Remove the entry that `_reserve_drop` returned, after the DROP is known to have had no effect."""
+    if reserved_at is None:
+        return
+    namespace, name = managed.provider
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
+        config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
+        try:
+            await _write_recent_drops(
+                deps, config, [each for each in recent_drops(config, deps.now) if each != reserved_at]
+            )
+        except Conflict:
+            continue
+        return
+
+
+async def _write_recent_drops(deps: Dependencies, config: Object, drops: Sequence[datetime]) -> None:
+    # Keep at most as many entries as the cap, because a confirmation allows any number of drops.
+    kept = drops[len(drops) - min(len(drops), hourly_drop_limit(config) or 0) :]
+    body = {
+        "metadata": {"resourceVersion": config.resource_version},
+        "status": {"recentDrops": [each.isoformat().replace("+00:00", "Z") for each in kept] or None},
+    }
+    path, manager = PROVIDER_CONFIG.path, deps.manager
+    await deps.kube.patch(path, config.name, config.namespace, body, subresource="status", field_manager=manager)

@@ -1,14 +1,28 @@
-"""Mapping of Snowflake and configuration errors to reasons."""
+"""Mapping of Snowflake and configuration errors to reasons, and merging of the failures of several bindings."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import logging
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import replace
+from datetime import timedelta
+from typing import TypeVar
 
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, RoleNotGranted, SnowflakeError
-from freehold_controllers.common.status import DELETE_BLOCKED
+from freehold.snowflake.client.errors import (
+    CircuitOpen,
+    ConfigurationError,
+    LoginFailed,
+    OutcomeUnknown,
+    RoleNotGranted,
+    SnowflakeError,
+)
+from freehold_controllers.common.errors import ReconcileError
+
+T = TypeVar("T")
+
+_log = logging.getLogger(__name__)
 
 _REASON_BY_ERROR_CLASS: Mapping[ErrorClass, Reason] = {
     ErrorClass.TERMINAL: Reason.TERMINAL_ERROR,
@@ -73,15 +87,51 @@ def deletion_blocked_by_error(
     return replace(blocked, reason=reason, retryable=blocked.retryable or blocked.reason in RETRYABLE)
 
 
-def deletion_blocked(blocked: Blocked, *, read_only: bool) -> Blocked:
-    """Mark a failure as blocking deletion, and add a hint on how to abandon the object.
+def explain_error(
+    error: Exception, subject: object, cross_namespace_provider: str | None = None, *, deleting: bool
+) -> Blocked | None:
+    """Convert the error that ended a reconcile. Return None unless it is a Snowflake or configuration error."""
+    if not isinstance(error, SnowflakeError | ConfigurationError):
+        return None
+    _log.debug("%s: %s %s", subject, error, error.trace if isinstance(error, SnowflakeError) else "")
+    blocked = (deletion_blocked_by_error if deleting else blocked_by_error)(error, subject, cross_namespace_provider)
+    return replace(blocked, pause_for=timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else blocked
 
-    The hint is omitted in ReadOnly mode, where finalizers are never removed.
+
+async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
+    """Run operations in order and continue after failures.
+
+    One failing binding must not block the others, because it may depend on one of them. A failed login or an unknown
+    outcome ends the run immediately.
+
+    Raises:
+        ReconcileError, SnowflakeError: The failure that `merge_failures` selects.
     """
-    message = f"not dropped yet: {blocked.message}"
-    if not read_only:
-        message = (
-            f"{message.removesuffix('.')}. To delete the resource and leave the object behind, set the annotation "
-            'freehold.dev/abandon-on-delete: "true"'
-        )
-    return replace(blocked, message=message, keeps_ready=False, condition=DELETE_BLOCKED)
+    results: list[T] = []
+    failures: list[ReconcileError | SnowflakeError] = []
+    for operation in operations:
+        try:
+            results.append(await operation())
+        except (LoginFailed, OutcomeUnknown):
+            raise
+        except (ReconcileError, SnowflakeError) as error:
+            failures.append(error)
+    if failures:
+        raise merge_failures(failures)
+    return results
+
+
+def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> ReconcileError | SnowflakeError:
+    """Return the failure to report, with the plans of all failures combined.
+
+    This is the first real error or, if there is none, the first ReadOnly result, preferring one with a plan.
+    """
+    first = min(failures, key=_failure_rank)
+    plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.plan)
+    return replace(first, plan=plan) if isinstance(first, ReconcileError) else first
+
+
+def _failure_rank(failure: ReconcileError | SnowflakeError) -> int:
+    if not isinstance(failure, ReconcileError) or failure.reason is not Reason.READ_ONLY:
+        return 0
+    return 1 if failure.plan else 2

@@ -15,10 +15,12 @@ from typing import Literal
 from freehold.api.reasons import Reason
 from freehold.base import context
 from freehold.base.sql import Sql
-from freehold.claims.model import CreateAttempt
+from freehold.claims.model import ClaimSpec, CreateAttempt
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import hashes
@@ -195,6 +197,23 @@ class InFlightStatements:
         This includes queueing time, which the reconcile timeout limits.
         """
         return RECONCILE_TIMEOUT + self._max_duration(timeout)
+
+    def find(
+        self, uid: str, claim: ClaimSpec, kind: Kind, spec: SnowflakeSpec
+    ) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
+        """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
+        timeout = kind.statement_limit
+        if claim.intent is not None and self.is_in_flight(uid, "DROP", timeout):
+            return "DROP"
+        attempt = claim.mark
+        if attempt is not None and attempt.since is not None and self.is_in_flight(uid, attempt.attempt, timeout):
+            return "CREATE"
+        uses_create_or_alter = claim.evidence is not None and (
+            kind.needs_create_or_alter or spec.management_policies.create_or_alter
+        )
+        return (
+            "CREATE OR ALTER" if uses_create_or_alter and self.is_in_flight(uid, "CREATE OR ALTER", timeout) else None
+        )
 
     def is_in_flight(self, claim_uid: str, statement_id: StatementId, timeout: timedelta | None = None) -> bool:
         """Return True if a statement with an unknown outcome may still take effect."""

@@ -57,7 +57,7 @@ async def reconcile_read_only(
 
     async def check_recreate(simulated: ReconcileInput) -> None:
         if simulated.claim is not None:
-            await drop.check_droppable(deps, managed, simulated.claim.identity.identity, client, simulated)
+            await drop.check_recreatable(deps, managed, simulated.claim.identity.identity, client, simulated)
 
     plan = await dry_run(
         client,

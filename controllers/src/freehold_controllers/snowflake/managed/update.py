@@ -23,7 +23,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import grants
-from freehold.snowflake.planner import decide_deletion, statements
+from freehold.snowflake.planner import decide_deletion, hashes, statements
 from freehold.snowflake.planner.simulate import create_or_alter_statement
 from freehold.snowflake.planner.state import Absence, Update
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -32,6 +32,104 @@ from freehold_controllers.snowflake.managed.context import Dependencies, Managed
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 _log = logging.getLogger(__name__)
+
+
+_UNSUPPORTED_ERROR_CLASSES = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
+
+
+async def update(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    observed: Observation,
+    decision: Update,
+) -> None:
+    """Send the statements that bring an object in line with its spec.
+
+    If the object is dropped just before a CREATE OR ALTER, the statement creates a new instance. Freehold treats that
+    instance as foreign and never alters or drops it.
+
+    Args:
+        observed: The observation that the decision was based on.
+
+    Raises:
+        ReconcileError: The update is blocked, or the object was replaced in the meantime.
+        SnowflakeError: A statement failed or its outcome is unknown.
+    """
+    async with _suspended_for_transfer(client, handle, managed.spec):
+        current_hash = hashes.observed_value_hash(managed.kind, observed)
+        await handle.begin_rebind(current_hash, hashes.desired_value_hash(managed.kind, managed.spec))
+        try:
+            await _send_update(deps, managed, client, handle, observed, decision)
+        except SnowflakeError as error:
+            if error.outcome_known:
+                await handle.finish_rebind(current_hash)
+            raise
+
+
+async def _send_update(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    observed: Observation,
+    decision: Update,
+) -> None:
+    kind, spec = managed.kind, managed.spec
+    raise_if_blocked(update_lockout_blocker(client, decision))
+    account = handle.spec.identity.account.key
+    steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
+    statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
+    if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
+        # If the response is lost, the in-flight period starts no earlier than now.
+        deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
+        try:
+            with client.explain_owner_errors(observed):
+                await client.run_steps((Step(statement),), observed)
+        except (ReconcileError, SnowflakeError) as error:
+            outcome_known = isinstance(error, ReconcileError) or error.outcome_known
+            if outcome_known:
+                deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(
+                error, kind.object_type, decision
+            ):
+                raise
+            deps.create_or_alter_unsupported.add((account, kind.object_type))
+            if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
+                # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
+                # reports what is needed.
+                message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
+                raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
+        else:
+            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            return
+    already_suspended = handle.spec.suspended or ()
+    await handle.record_suspended((*already_suspended, *suspended_names(steps)))
+    with client.explain_owner_errors(observed):
+        await client.run_steps(steps, observed)
+    # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
+    await handle.record_suspended(already_suspended)
+
+
+def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, decision: Update) -> bool:
+    """Return True if the error shows that the account does not support CREATE OR ALTER for the object type.
+
+    A redefinition can also fail because of one clause. The message then names that clause after the object type, and
+    the error does not apply to other objects.
+    """
+    pattern = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
+    return error.error_class in _UNSUPPORTED_ERROR_CLASSES and (
+        not statements.requires_create_or_alter(decision.diffs)
+        or re.search(pattern, error.message, re.IGNORECASE) is not None
+    )
+
+
+def update_lockout_blocker(client: ExternalClient, decision: Update) -> Blocked | None:
+    """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
+    credential = client.settings.credential
+    fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
+    return decide_deletion.check_update_lockout(client.kind, client.target, decision.diffs, client.user, fingerprint)
 
 
 def graph_lock(deps: Dependencies, kind: Kind, identity: Identity) -> AbstractAsyncContextManager[object]:
@@ -82,7 +180,7 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
 
 
 @asynccontextmanager
-async def suspended_for_transfer(
+async def _suspended_for_transfer(
     client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec
 ) -> AsyncIterator[None]:
     """Suspend a running object while its ownership is transferred. Does nothing for other updates.
@@ -107,82 +205,3 @@ async def suspended_for_transfer(
             await resume_suspended(client, handle)
         raise
     await resume_suspended(client, handle)
-
-
-_UNSUPPORTED_ERROR_CLASSES = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
-
-
-def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, decision: Update) -> bool:
-    """Return True if the error shows that the account does not support CREATE OR ALTER for the object type.
-
-    A redefinition can also fail because of one clause. The message then names that clause after the object type, and
-    the error does not apply to other objects.
-    """
-    pattern = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
-    return error.error_class in _UNSUPPORTED_ERROR_CLASSES and (
-        not statements.requires_create_or_alter(decision.diffs)
-        or re.search(pattern, error.message, re.IGNORECASE) is not None
-    )
-
-
-def update_lockout_blocker(client: ExternalClient, decision: Update) -> Blocked | None:
-    """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
-    credential = client.settings.credential
-    fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
-    return decide_deletion.check_update_lockout(client.kind, client.target, decision.diffs, client.user, fingerprint)
-
-
-async def update(
-    deps: Dependencies,
-    managed: ManagedResource,
-    client: ExternalClient,
-    handle: ClaimHandle,
-    observed: Observation,
-    decision: Update,
-) -> None:
-    """Send the statements that bring an object in line with its spec.
-
-    If the object is dropped just before a CREATE OR ALTER, the statement creates a new instance. Freehold treats that
-    instance as foreign and never alters or drops it.
-
-    Args:
-        observed: The observation that the decision was based on.
-
-    Raises:
-        ReconcileError: The update is blocked, or the object was replaced in the meantime.
-        SnowflakeError: A statement failed or its outcome is unknown.
-    """
-    kind, spec = managed.kind, managed.spec
-    raise_if_blocked(update_lockout_blocker(client, decision))
-    account = handle.spec.identity.account.key
-    steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
-    statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
-    if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
-        # If the response is lost, the in-flight period starts no earlier than now.
-        deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
-        try:
-            with client.explain_owner_errors(observed):
-                await client.run_steps((Step(statement),), observed)
-        except (ReconcileError, SnowflakeError) as error:
-            outcome_known = isinstance(error, ReconcileError) or error.outcome_known
-            if outcome_known:
-                deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
-            if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(
-                error, kind.object_type, decision
-            ):
-                raise
-            deps.create_or_alter_unsupported.add((account, kind.object_type))
-            if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
-                # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
-                # reports what is needed.
-                message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
-                raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
-        else:
-            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
-            return
-    already_suspended = handle.spec.suspended or ()
-    await handle.record_suspended((*already_suspended, *suspended_names(steps)))
-    with client.explain_owner_errors(observed):
-        await client.run_steps(steps, observed)
-    # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
-    await handle.record_suspended(already_suspended)

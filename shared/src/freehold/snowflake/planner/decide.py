@@ -1,4 +1,12 @@
-"""Pure decision logic for resources that are not being deleted."""
+"""Pure decision logic for resources that are not being deleted. `managed/reconciler.py` carries out the decisions.
+
+After a crash during CREATE, the claim has the pending attempt that `managed/create.py` recorded. `decide` then returns
+`Observe`. It returns `Create` again if the object is missing. Otherwise `_decide_ownership` tests whether the attempt
+created the object, with `matches_pending_create` in `state.py`.
+
+`Recreate` is the only decision here that leads to a DROP. It requires proof of ownership and the force-new annotation,
+and `managed/drop.py` makes the last checks. For the DROP of a deleted resource, see `decide_deletion.py`.
+"""
 
 from __future__ import annotations
 

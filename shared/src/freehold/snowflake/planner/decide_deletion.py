@@ -1,4 +1,11 @@
-"""Pure decision logic for resources that are being deleted, including the drop limit and lockout protection."""
+"""Pure decision logic for resources that are being deleted, including the drop limit and lockout protection.
+
+`decide_deletion` decides whether a DROP is allowed. It returns `Drop` only if the claim proves that the observed object
+is ours, no transfer is requested and `retention_reason` finds no reason to keep the object. `managed/delete.py` calls
+it. `managed/drop.py` then checks for lockout, the drop limit and content with the functions here, and sends the DROP.
+
+For the DROP that recreates an object, see `Recreate` in `decide.py`.
+"""
 
 from __future__ import annotations
 

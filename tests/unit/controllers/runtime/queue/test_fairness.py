@@ -12,10 +12,10 @@ import pytest
 from freehold.kube.objects import Key
 from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits
 from freehold.snowflake.provider.config import RateLimit
+from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.fair_queue import MAX_SKIPS, FairQueue, Priority, WorkerLimits
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError, run_workers
 from freehold_controllers.runtime.workqueue import RETRY_BACKOFF, STALLED_WORKER_SECONDS, WorkQueue
-from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
 from tests.harness.fakes.snowflake_client import ACCOUNT_KEY, VERIFIED_SETTINGS
 from tests.harness.fakes.virtual_time import VirtualTimeLoop
 

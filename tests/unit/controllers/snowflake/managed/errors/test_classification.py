@@ -13,8 +13,9 @@ from freehold.kube.objects import Object
 from freehold.snowflake.client import errors
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, OutcomeUnknown, SnowflakeError
+from freehold_controllers.common.reconciler import deletion_blocked
 from freehold_controllers.snowflake.managed.context import cross_namespace_provider
-from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked, deletion_blocked_by_error
+from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked_by_error
 
 REPORTED = [
     each

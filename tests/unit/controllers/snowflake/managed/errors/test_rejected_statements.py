@@ -14,10 +14,10 @@ from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError, Unr
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.statements import build_create_grant
 from freehold.snowflake.sql import bindings
+from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.worker import Result, RetryableError
 from freehold_controllers.snowflake.managed.create import _permission_hint
 from freehold_controllers.snowflake.managed.drop import explain_drop_error
-from freehold_controllers.snowflake.managed.reconciler import STALLED_RESYNC_INTERVAL
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 

@@ -282,7 +282,7 @@ async def test_state_of_deleted_resource_is_discarded() -> None:
     await reconciler(env.key)
     env.kube.remove(env.path, "x", "n")
     assert await reconciler(env.key) == Forget()
-    assert not reconciler._last_deep_observation
+    assert not reconciler._history._last_deep_observation
     assert not reconciler._deps.tracker._by_dependent
 
 

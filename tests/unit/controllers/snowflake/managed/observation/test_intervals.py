@@ -43,6 +43,6 @@ async def test_resource_is_requeued_at_resync_interval() -> None:
 )
 async def test_deep_observation_follows_deep_resync_interval(deep: timedelta | None, ago: float, depth: Depth) -> None:
     env, reconciler = await settled(ResyncIntervals(deep=deep))
-    reconciler._last_deep_observation[env.key] = time.monotonic() - ago
+    reconciler._history._last_deep_observation[env.key] = time.monotonic() - ago
     resource = await env.kube.get(env.path, env.key.name, env.key.namespace)
-    assert reconciler._choose_depth(resource) == depth
+    assert reconciler._history.choose_depth(resource) == depth

@@ -17,7 +17,7 @@ async def test_each_new_value_triggers_one_deep_observation() -> None:
 
     env.snowflake.observe = record_depth  # type: ignore[method-assign,assignment]
     reconciler = env.new_reconciler()
-    reconciler._last_deep_observation[env.key] = float("inf")
+    reconciler._history._last_deep_observation[env.key] = float("inf")
     history: list[list[str]] = []
     for value in (None, "1", "1", "2", "2"):
         env.annotate(**({"reconcile_now": value} if value else {}))

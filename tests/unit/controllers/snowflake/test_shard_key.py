@@ -14,7 +14,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import Scope
 from freehold_controllers.runtime.sharding.partitions import NotActive
 from freehold_controllers.snowflake.managed.external import InFlightStatements
-from freehold_controllers.snowflake.managed.shard_key import check_shard, scope_fields, shard_key
+from freehold_controllers.snowflake.shard_key import check_shard, scope_fields, shard_key
 
 RAW = {"schemaRef": {"name": "raw"}}
 UNKNOWN = CreateAttempt(attempt=1, since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")

@@ -1,0 +1,127 @@
+"""The part of a reconcile that does not depend on the kind: get, finalizer, error to condition, and requeue."""
+
+from __future__ import annotations
+
+import math
+from abc import ABC, abstractmethod
+from dataclasses import replace
+from datetime import timedelta
+from typing import Generic, TypeVar
+
+from freehold.api.reasons import RETRYABLE, Blocked
+from freehold.api.resource import ResourceType
+from freehold.kube.errors import NotFound
+from freehold.kube.objects import Key, Object
+from freehold_controllers.common import finalizers
+from freehold_controllers.common.context import CommonDependencies
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import DELETE_BLOCKED
+from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
+
+STALLED_RESYNC_INTERVAL = timedelta(minutes=30)
+"""Minimum resync interval for a resource whose failure needs user intervention."""
+
+C = TypeVar("C")
+
+
+class Reconciler(ABC, Generic[C]):
+    """Base class for reconcilers that report a failure as one `Blocked`. `C` holds the state of one reconcile."""
+
+    def __init__(self, deps: CommonDependencies, *, read_only: bool) -> None:
+        self._common = deps
+        self._read_only = read_only
+
+    async def __call__(self, key: Key, not_before: float = math.inf) -> ReconcileOutcome:
+        """Reconcile or finalize one resource.
+
+        Args:
+            not_before: Monotonic time. Shared observations older than this are not used. By default, none are used.
+
+        Raises:
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
+        """
+        try:
+            # Read live, because the cache may not have the status from the previous reconcile yet.
+            resource = await self._common.kube.get(self.resource_type(key), key.name, key.namespace)
+        except NotFound:
+            self.forget(key)
+            return Forget()
+        return await self._run(resource, self.begin(resource, not_before))
+
+    async def _run(self, resource: Object, ctx: C) -> ReconcileOutcome:
+        # The reconcile registers its dependencies again.
+        self._common.tracker.forget(resource.key)
+        try:
+            if not resource.deleting:
+                return await self.reconcile(ctx)
+            result = await self.finalize(ctx)
+            # Remove the finalizer last, so that a failure or crash above leads to a retry.
+            await finalizers.remove(self._common.kube, self.resource_type(resource.key), resource, self._common.manager)
+        except Exception as error:
+            blocked = error if isinstance(error, ReconcileError) else self.explain(ctx, error)
+            if blocked is None:
+                raise
+        else:
+            return result
+        if resource.deleting:
+            blocked = deletion_blocked(blocked, read_only=self._read_only)
+        await self.report_blocked(ctx, blocked)
+        if blocked.pause_for is not None:
+            return PauseGroup(blocked.pause_for)
+        if blocked.retryable or blocked.reason in RETRYABLE:
+            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
+        return self.requeue_stalled(ctx, blocked)
+
+    @abstractmethod
+    def resource_type(self, key: Key, /) -> ResourceType:
+        """Return the resource type of a key."""
+
+    @abstractmethod
+    def begin(self, resource: Object, not_before: float, /) -> C:
+        """Return the initial state of a reconcile."""
+
+    @abstractmethod
+    async def reconcile(self, ctx: C) -> Result:
+        """Bring the external state in line with the spec, and report success in the status.
+
+        Raises:
+            ReconcileError: The reconcile is blocked. Errors that `explain` converts are reported in the same way.
+        """
+
+    @abstractmethod
+    async def finalize(self, ctx: C) -> Result:
+        """Clean up after a resource that is being deleted. Raise as `reconcile` does to keep the finalizer.
+
+        It is also called if the finalizer is not set. It must not write the resource.
+        """
+
+    @abstractmethod
+    def explain(self, ctx: C, error: Exception) -> Blocked | None:
+        """Convert an error of the external system for the status. Return None for any other error."""
+
+    @abstractmethod
+    async def report_blocked(self, ctx: C, blocked: Blocked) -> None:
+        """Report a failure in the status."""
+
+    def requeue_stalled(self, _ctx: C, _blocked: Blocked, /) -> Result:
+        """Return the result for a failure that a retry does not resolve."""
+        return Result(requeue_after=STALLED_RESYNC_INTERVAL)
+
+    def forget(self, key: Key) -> None:
+        """Discard the state of a key that was deleted or has moved to another replica."""
+        self._common.tracker.forget(key)
+
+
+def deletion_blocked(blocked: Blocked, *, read_only: bool) -> Blocked:
+    """Mark a failure as blocking deletion, and add a hint on how to abandon the object.
+
+    The hint is omitted in ReadOnly mode, where finalizers are never removed.
+    """
+    message = f"not dropped yet: {blocked.message}"
+    if not read_only:
+        message = (
+            f"{message.removesuffix('.')}. To delete the resource and leave the object behind, set the annotation "
+            'freehold.dev/abandon-on-delete: "true"'
+        )
+    return replace(blocked, message=message, keeps_ready=False, condition=DELETE_BLOCKED)

@@ -1,0 +1,84 @@
+"""In-memory results of earlier reconciles, which schedule deep observations and feed the metrics.
+
+Losing this state costs only a few extra statements.
+"""
+
+from __future__ import annotations
+
+import time
+from datetime import timedelta
+
+from freehold.api.reasons import WAITING, Blocked, Reason
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.model.observation import Depth
+from freehold_controllers.common.metrics import LastSuccessMetrics
+from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
+from freehold_controllers.common.status import is_healthy
+from freehold_controllers.runtime.worker import Result
+from freehold_controllers.snowflake.managed.connector import Connector
+from freehold_controllers.snowflake.managed.context import parse_status, provider_ref, reconcile_request
+from freehold_controllers.snowflake.managed.read_only import PlanMetrics
+
+DEEP_RESYNC_INTERVAL = timedelta(hours=6)
+"""Default interval between deep observations, which also read parameters and run detail queries."""
+
+
+class ReconcileHistory:
+    """Remembers the outcome of each resource's last reconcile."""
+
+    def __init__(self, connector: Connector) -> None:
+        self._connector = connector
+        self._last_deep_observation: dict[Key, float] = {}
+        self._non_converging: dict[Key, str] = {}
+        self._plan_metrics = PlanMetrics()
+        self._success_metrics = LastSuccessMetrics()
+
+    def choose_depth(self, resource: Object) -> Depth:
+        """Return the observation depth for an unchanged spec. It is deep if unhealthy, requested or due."""
+        offset = hash(resource.key) % 1000 / 1000
+        deep = (self._connector.intervals(*provider_ref(resource)).deep or DEEP_RESYNC_INTERVAL).total_seconds()
+        # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
+        last_deep = self._last_deep_observation.setdefault(resource.key, time.monotonic() - offset * deep)
+        due = last_deep + deep * (0.9 + offset / 5)
+        requested = reconcile_request(resource) != parse_status(resource).last_handled_reconcile_now
+        return "shallow" if is_healthy(resource) and not requested and time.monotonic() < due else "deep"
+
+    def non_converging_hash(self, key: Key) -> str | None:
+        """Return the hash of the spec that earlier updates failed to converge to, or None."""
+        return self._non_converging.get(key)
+
+    def next_resync(self, resource: Object) -> Result:
+        """Return the result that requeues a resource at its ProviderConfig's resync interval."""
+        return Result(interval=self._connector.intervals(*provider_ref(resource)).resync)
+
+    def record_start(self, resource: Object) -> None:
+        """Record that a reconcile has started."""
+        intervals = self._connector.intervals(*provider_ref(resource))
+        # A deep observation happens only on a resync, so the longer interval applies.
+        interval = max(intervals.deep or DEEP_RESYNC_INTERVAL, intervals.resync or STALLED_RESYNC_INTERVAL)
+        self._success_metrics.track(resource.key, interval.total_seconds())
+
+    def record_success(self, resource: Object, *, deep: bool) -> Result:
+        """Record a successful reconcile and return its result. `deep` is True if it made a deep observation."""
+        key = resource.key
+        self._non_converging.pop(key, None)
+        self._plan_metrics.set_plan(key, ())
+        self._success_metrics.record_success(key, deep=deep)
+        if deep:
+            self._last_deep_observation[key] = time.monotonic()
+        return self.next_resync(resource)
+
+    def record_blocked(self, key: Key, blocked: Blocked, applied_hash: str) -> None:
+        """Record a blocked reconcile of the spec with the given hash."""
+        if blocked.reason is Reason.NOT_CONVERGING:
+            self._non_converging[key] = applied_hash
+        if blocked.reason in WAITING:
+            self._success_metrics.forget(key)
+        self._plan_metrics.set_plan(key, blocked.plan)
+
+    def forget(self, key: Key) -> None:
+        """Discard the state of a resource."""
+        self._last_deep_observation.pop(key, None)
+        self._non_converging.pop(key, None)
+        self._plan_metrics.set_plan(key, ())
+        self._success_metrics.forget(key)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import base64
 import copy
 from pathlib import Path
 from typing import Any
@@ -17,7 +18,7 @@ from freehold.claims.model import OwnershipProof
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan import session
 from freehold.cli.plan.snowflake import DependencyCycleError, topological_levels
-from freehold.kube.objects import Key
+from freehold.kube.objects import SECRETS, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql import bindings
@@ -133,6 +134,14 @@ def test_second_manifest_for_same_object_is_refused(cluster: CliCluster, tmp_pat
     first, second = plan(cluster, tmp_path, manifest(), manifest("x", name="W"))[0]
     assert (first["action"], second["action"]) == ("create", "refuse")
     assert "Warehouse a/w" in second["why"]
+
+
+@pytest.mark.usefixtures("account")
+def test_invalid_value_in_secret_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+    cluster.kube.put(SECRETS, "keys", "a", data={"public": base64.b64encode(b"not a key").decode()})
+    (entry,), code = plan(cluster, tmp_path, manifest("u", "User", rsaPublicKey={"name": "keys", "key": "public"}))
+    assert (entry["action"], code) == ("refuse", 1)
+    assert entry["why"].startswith("Secret keys, key public: ")
 
 
 def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Collection
+from dataclasses import dataclass, replace
 
 from pydantic import ValidationError
 
@@ -10,6 +11,7 @@ from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
+from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, cross_schema_reference, resolve, resolve_provider
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
@@ -20,14 +22,11 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import (
     find_references,
     find_secret_references,
-    with_resolved_names,
-    with_secret_values,
 )
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import allowlists
 from freehold.snowflake.planner.state import format_names
-from freehold.snowflake.planner.validation import validate_resolved_references
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
@@ -35,30 +34,55 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 
 
-async def resolve_references(managed: ManagedResource, account: str, get: ResourceGetter) -> ManagedResource:
-    """Return the resource with the Snowflake name of each reference filled in. Self-references are allowed.
+async def resolve_dependencies(
+    managed: ManagedResource, account: str, get: ResourceGetter, secrets: SecretCache, tracked: Collection[str] = ()
+) -> PreparedSpec:
+    """Resolve the resource's references and Secrets. The resource is enqueued when one of them changes.
 
     Args:
         account: ORGANIZATION.ACCOUNT of the resource's object.
+        tracked: Names of the fields that have been applied.
 
     Raises:
         ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another account
-            or schema, or has a name that is invalid for the field.
+            or schema, or has a name that is invalid for the field. Or a Secret or key is missing or unusable, in which
+            case the values applied earlier stay in effect.
+        ApiError: The API server did not respond.
     """
     if problem := await cross_schema_reference(managed.kind, managed.object.namespace, managed.spec, get):
         raise unresolved_error(problem)
-    names: dict[str, tuple[str, ...]] = {}
-    for ref in find_references(managed.spec, managed.object.namespace):
+    reader = _DependencyReader(managed, account, get, secrets)
+    try:
+        return await prepare_spec(managed.kind, managed.object.namespace, managed.spec, tracked, reader)
+    except PrepareError as error:
+        if error.reason is Reason.DEPENDENCY_NOT_READY:
+            raise unresolved_error(str(error)) from None
+        raise ReconcileError(error.reason, str(error)) from None
+
+
+@dataclass(frozen=True, slots=True)
+class _DependencyReader:
+    """The controller's `DependencyReader`, which waits for referenced resources to be Ready."""
+
+    managed: ManagedResource
+    account: str
+    get: ResourceGetter
+    secrets: SecretCache
+
+    async def read_referenced(self, ref: ResourceRef) -> Object:
         # A self-reference needs only the name. Waiting for its own readiness would deadlock.
-        is_self = _reference_key(ref) == managed.key
-        resource = managed.object if is_self else await _get_ready_dependency(managed.key, ref, account, get)
-        names[ref.field] = await _resolve_name_parts(resource, get)
-    if not names:
-        return managed
-    spec = with_resolved_names(managed.spec, names)
-    if errors := validate_resolved_references(managed.kind, spec):
-        raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
-    return replace(managed, spec=spec)
+        if _reference_key(ref) == self.managed.key:
+            return self.managed.object
+        return await _get_ready_dependency(self.managed.key, ref, self.account, self.get)
+
+    async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
+        namespace = self.managed.object.namespace
+        try:
+            secret = await self.secrets.read(self.managed.key, namespace, reference.name)
+            text = SecretValues(namespace, secret.data).text(reference)
+        except ConfigurationError as error:
+            raise unresolved_error(str(error)) from None
+        return build_secret_input(reference, text, secret.partial.uid if secret.partial else "")
 
 
 def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
@@ -70,15 +94,6 @@ def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
         return {}
     names = format_names(tuple(dict.fromkeys(dependencies)))
     return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"what it refers to is ready: {names}")}
-
-
-async def _resolve_name_parts(resource: Object, get: ResourceGetter) -> tuple[str, ...]:
-    """Return the exact name parts of a resource's object."""
-    kind = KINDS[resource.kind]
-    outcome = await resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec), get)
-    if isinstance(outcome, Unresolved):
-        raise unresolved_error(str(outcome))
-    return outcome.parts
 
 
 async def _get_ready_dependency(dependent: Key, ref: ResourceRef, account: str, get: ResourceGetter) -> Object:
@@ -233,31 +248,3 @@ def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Ident
         message = f"{provider} leads to {account} now, the log-in to {login.account.key}"
         raise ReconcileError(Reason.ACCOUNT_CHANGED, message, retryable=True)
     return resolved.identities
-
-
-async def resolve_secrets(managed: ManagedResource, secrets: SecretCache) -> ManagedResource:
-    """Return the resource with its Secret references replaced by values. It is enqueued when a Secret changes.
-
-    Raises:
-        ReconcileError: A Secret or key is missing or unusable. Values applied earlier stay in effect.
-        ApiError: The API server did not respond.
-    """
-    values = {each: await _read_secret_input(managed, secrets, each) for each in find_secret_references(managed.spec)}
-    if not values:
-        return managed
-    try:
-        return replace(managed, spec=with_secret_values(managed.spec, values))
-    except ValueError as error:
-        raise unresolved_error(str(error)) from None
-
-
-async def _read_secret_input(
-    managed: ManagedResource, secrets: SecretCache, reference: SecretKeyReference
-) -> SecretInput:
-    namespace = managed.object.namespace
-    try:
-        secret = await secrets.read(managed.key, namespace, reference.name)
-        text = SecretValues(namespace, secret.data).text(reference)
-    except ConfigurationError as error:
-        raise unresolved_error(str(error)) from None
-    return build_secret_input(reference, text, secret.partial.uid if secret.partial else "")

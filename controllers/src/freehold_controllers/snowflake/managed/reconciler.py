@@ -198,19 +198,16 @@ async def reconcile(ctx: ReconcileContext) -> None:
     # 3. Prepare before claiming, so that a waiting resource does not block others. Names and permissions come before
     # references, so that a denied resource cannot probe what exists.
     resolved = await prepare.resolve_names(deps, managed)
-    # Hash the spec as written, because the webhook sees only that form.
-    spec_hash = hashes.spec_hash(kind, managed.spec)
-    managed = await prepare.resolve_references(managed, login.account.name, deps.getter_for(managed.key))
-    if not managed.spec.management_policies.observe_only:
-        managed = await prepare.resolve_secrets(managed, deps.secrets)
+    get = deps.getter_for(managed.key)
+    prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
+    managed = replace(managed, spec=prepared.spec)
     writer.references = prepare.reference_conditions(managed)
-    writer.applied = hashes.field_hashes(kind, managed.spec)
+    writer.applied = prepared.field_hashes
     writer.applied_hash = hashes.applied_hash(writer.applied)
     writer.name = format_names([str(each) for each in resolved.names])
-    details = diff.required_detail_queries(kind, managed.spec, writer.tracked or ())
 
     def client_for(name: Name | Binding) -> ExternalClient:
-        return deps.external_client(managed, login, kind.target_for(name), details)
+        return deps.external_client(managed, login, kind.target_for(name), prepared.detail_queries)
 
     if managed.spec.management_policies.observe_only:
         clients = [client_for(each) for each in await expand_bulk_grants(resolved.names, client_for)]
@@ -224,7 +221,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     # 5. Observe, decide and act for each object or binding. After a crash, its claim leads the next reconcile to the
     # same decision or the following one.
     operations: list[Callable[[], Awaitable[ObjectResult | None]]] = [
-        partial(_reconcile_object, ctx, managed, client_for, each, spec_hash)
+        partial(_reconcile_object, ctx, managed, client_for, each, prepared.spec_hash)
         for each in held.handles
         if not bulk_grants.parse_bulk_grant(each.spec.identity.identity.name)
     ]

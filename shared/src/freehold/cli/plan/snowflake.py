@@ -8,16 +8,18 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from graphlib import CycleError, TopologicalSorter
 from typing import Any
 
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.prepare import PrepareError, prepare_spec
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_holder
 from freehold.claims.acquire import TransferPending, acquire
@@ -42,17 +44,14 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import (
     find_references,
-    find_secret_references,
-    with_resolved_names,
-    with_secret_values,
 )
-from freehold.snowflake.model.secrets import build_secret_input
+from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.grants import expand_identities
 from freehold.snowflake.observer.observer import Observer, future_owner
-from freehold.snowflake.planner import diff, hashes, state
+from freehold.snowflake.planner import state
 from freehold.snowflake.planner.decide import check_paused
 from freehold.snowflake.planner.decide_deletion import (
     check_drop_limit,
@@ -227,7 +226,7 @@ class SnowflakePlanner:
         notes: list[str] = []
         try:
             return tuple([each async for each in self._iter_entries(resource, notes)])
-        except (ResourceDenied, ConfigurationError, InvalidName, SnowflakeError) as error:
+        except (ResourceDenied, PrepareError, ConfigurationError, InvalidName, SnowflakeError) as error:
             return (PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error), notes=tuple(notes)),)
 
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
@@ -240,11 +239,11 @@ class SnowflakePlanner:
             raise ResourceDenied("; ".join(self._unapplied_provider_hint(resolved) or notes))
         self._check_manifest_conflicts(key, resolved.identities)
         force_new_hash = resource.annotations.get(FORCE_NEW_ANNOTATION)
-        spec_hash = hashes.spec_hash(kind, spec)
-        spec = await self._resolve_secrets(resource, await self._resolve_references(resource, spec, notes))
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
+        reader = _DependencyReader(self.get, self.logins, self.manifests, key.namespace, notes)
+        prepared = await prepare_spec(kind, key.namespace, spec, tracked or (), reader)
+        spec, details = prepared.spec, prepared.detail_queries
         login = await self.logins.resolve(resolved.provider, spec.use_role)
-        details = diff.required_detail_queries(kind, spec, tracked or ())
 
         def observer_for(name: Name | Binding) -> Observer:
             target = kind.target_for(name)
@@ -276,13 +275,13 @@ class SnowflakePlanner:
                 else await self._dry_run_claim(identity, resolved, resource)
             )
             reconcile_input = ReconcileInput(
-                kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=spec_hash
+                kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=prepared.spec_hash
             )
             reconcile_input = await self._apply_annotations(reconcile_input, resource, resolved)
             entry = await _plan_reconcile(
                 key,
                 observer_for(identity.name),
-                with_spec_changes(reconcile_input, tracked, hashes.field_hashes(kind, spec)),
+                with_spec_changes(reconcile_input, tracked, prepared.field_hashes),
                 login,
                 parent_planned=any(self._contained_in(each)(identity) for each in self.identities),
                 force=is_force_destroy(resource.annotations),
@@ -356,37 +355,11 @@ class SnowflakePlanner:
             if other < key and (duplicates := set(other_identities) & set(identities)):
                 raise ResourceDenied(f"{min(duplicates).fqn} is declared by {other} as well: leave one of the two out")
 
-    async def _resolve_references(self, resource: Object, spec: SnowflakeSpec, notes: list[str]) -> SnowflakeSpec:
-        names = {}
-        for reference in find_references(spec, resource.namespace):
-            kind = KINDS[reference.kind]
-            key = Key(reference.kind, reference.namespace, reference.name)
-            referenced = await self.get(kind.resource.path, reference.namespace, reference.name)
-            if referenced is None:
-                raise ResourceDenied(f"{reference} doesn't exist: give its file, too, or apply it first")
-            names[reference.field] = await self._name_parts(kind, referenced)
-            if key not in self.manifests and not _is_ready(referenced):
-                notes.append(f"{reference} isn't ready, which the controllers wait for")
-        return with_resolved_names(spec, names)
-
-    async def _name_parts(self, kind: Kind, resource: Object) -> tuple[str, ...]:
-        return (await self._resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec))).parts
-
     async def _resolve(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
         resolved = await resolve(kind, namespace, spec, self.get)
         if not isinstance(resolved, Resolved):
             raise ResourceDenied(str(resolved))
         return resolved
-
-    async def _resolve_secrets(self, resource: Object, spec: SnowflakeSpec) -> SnowflakeSpec:
-        values = {}
-        for each in find_secret_references(spec) if not spec.management_policies.observe_only else ():
-            text = SecretValues(resource.namespace, await self.logins.read_secret(resource.namespace, each.name)).text(
-                each
-            )
-            secret = await self.get(SECRETS, resource.namespace, each.name)
-            values[each] = build_secret_input(each, text, secret.uid if secret else "")
-        return with_secret_values(spec, values) if values else spec
 
     async def _dry_run_claim(self, identity: Identity, resolved: Resolved, resource: Object) -> ClaimSpec:
         """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
@@ -409,8 +382,30 @@ class SnowflakePlanner:
         return await self.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)
 
 
-def _is_ready(resource: Object) -> bool:
-    return any(each.type == "Ready" and each.status == "True" for each in get_conditions(resource))
+@dataclass(frozen=True, slots=True)
+class _DependencyReader:
+    """The plan's `DependencyReader`. A referenced resource that is not Ready only adds to `notes`."""
+
+    get: ResourceGetter
+    logins: LoginResolver
+    planned: Collection[Key]
+    namespace: str
+    notes: list[str]
+
+    async def read_referenced(self, ref: ResourceRef) -> Object:
+        referenced = await self.get(KINDS[ref.kind].resource.path, ref.namespace, ref.name)
+        if referenced is None:
+            raise ResourceDenied(f"{ref} doesn't exist: give its file, too, or apply it first")
+        ready = any(each.type == "Ready" and each.status == "True" for each in get_conditions(referenced))
+        if not ready and Key(ref.kind, ref.namespace, ref.name) not in self.planned:
+            self.notes.append(f"{ref} isn't ready, which the controllers wait for")
+        return referenced
+
+    async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
+        data = await self.logins.read_secret(self.namespace, reference.name)
+        text = SecretValues(self.namespace, data).text(reference)
+        secret = await self.get(SECRETS, self.namespace, reference.name)
+        return build_secret_input(reference, text, secret.uid if secret else "")
 
 
 def _query_tag(resource: Object) -> QueryTag:

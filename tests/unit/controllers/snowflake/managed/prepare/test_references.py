@@ -5,16 +5,20 @@ from __future__ import annotations
 import copy
 from contextlib import suppress
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from freehold.api.resource import ResourceType
+from freehold.catalog.prepare import PreparedSpec
+from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.prepare import resolve_references
+from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}
@@ -34,7 +38,11 @@ def _ready(status: str = "True", generation: int = 2) -> list[dict[str, Any]]:
     return [{**fields, "observedGeneration": generation}]
 
 
-async def _resolve(target: Object | None) -> ManagedResource:
+async def resolve_references(managed: ManagedResource, account: str, get: ResourceGetter) -> PreparedSpec:
+    return await resolve_dependencies(managed, account, get, Mock(SecretCache))
+
+
+async def _resolve(target: Object | None) -> PreparedSpec:
     async def get(path: ResourceType, _namespace: str, _name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else target
 

@@ -18,9 +18,9 @@ from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, PrivilegeRow
 from freehold.postgres.sql.statements import drop_database_statements
 from freehold_controllers.postgres import main
-from freehold_controllers.postgres.cluster.credential_reset import sweep_roles
+from freehold_controllers.postgres.cluster.restore import sweep_roles
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database.primary import PrimaryClient
+from freehold_controllers.postgres.database.cluster_context import PrimaryClient
 from freehold_controllers.postgres.sql_client import PsycopgClient, SqlError, SuperuserLogin
 from freehold_controllers.runtime.manager import Manager
 from freehold_controllers.runtime.sharding.partitions import NotActive

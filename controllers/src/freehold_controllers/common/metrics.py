@@ -1,16 +1,14 @@
-"""Resource metrics for alerts: counts by Ready condition, drift, and time since the last successful reconcile."""
+"""Resource metrics for alerts: counts by Ready condition and by drift."""
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 
 from freehold.api.reasons import Reason
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold.telemetry.metrics import CallbackGauge, GaugeSamples
+from freehold.telemetry.metrics import CallbackGauge
 from freehold_controllers.common.status import DRIFT_DETECTED, READY
 
 _RESOURCES = CallbackGauge(
@@ -63,66 +61,3 @@ def _ready_labels(kind: str, ready: Mapping[str, str] | None) -> _LabelValues:
     if ready and (ready["reason"] in _KNOWN_REASONS or kind in _POSTGRES_KINDS):
         return kind, ready["status"], ready["reason"]
     return kind, "", ""
-
-
-_LAST_SUCCESS_AGE = CallbackGauge(
-    "freehold_last_success_age_seconds",
-    "Longest time that a resource of this process has gone without a successful reconcile, by kind; at most since the "
-    "process took it on. Resources that wait on purpose, such as paused ones, don't count.",
-    ["kind"],
-)
-_DEEP_OBSERVATIONS_OVERDUE = CallbackGauge(
-    "freehold_deep_observations_overdue",
-    "Resources of this process without a successful deep observation for twice its interval, by kind.",
-    ["kind"],
-)
-
-
-@dataclass(slots=True)
-class _SuccessTimes:
-    """Monotonic times of a resource's last success and last deep observation, and the deep interval, in seconds."""
-
-    success: float
-    deep: float
-    interval: float
-
-
-class LastSuccessMetrics:
-    """Exports the time since the last successful reconcile of this process's resources.
-
-    The status cannot provide this, because it has no timestamp that changes on every reconcile.
-    """
-
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        self._clock = clock
-        self._times: dict[Key, _SuccessTimes] = {}
-        _LAST_SUCCESS_AGE.set_callback(self._ages)
-        _DEEP_OBSERVATIONS_OVERDUE.set_callback(self._overdue)
-
-    def track(self, key: Key, interval: float) -> None:
-        """Start tracking a resource if it is new, and set the seconds between its deep observations."""
-        now = self._clock()
-        self._times.setdefault(key, _SuccessTimes(now, now, interval)).interval = interval
-
-    def record_success(self, key: Key, *, deep: bool) -> None:
-        """Record a successful reconcile. `deep` is True if it included a deep observation."""
-        if times := self._times.get(key):
-            times.success = self._clock()
-            if deep:
-                times.deep = times.success
-
-    def forget(self, key: Key) -> None:
-        """Stop tracking a resource."""
-        self._times.pop(key, None)
-
-    def _ages(self) -> GaugeSamples:
-        now, ages = self._clock(), dict[tuple[str], float]()
-        for key, times in self._times.items():
-            ages[key.kind,] = max(ages.get((key.kind,), 0), now - times.success)
-        return ages.items()
-
-    def _overdue(self) -> GaugeSamples:
-        now, overdue = self._clock(), Counter[tuple[str]]()
-        for key, times in self._times.items():
-            overdue[key.kind,] += now - times.deep > 2 * times.interval
-        return overdue.items()

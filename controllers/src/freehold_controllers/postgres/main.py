@@ -24,7 +24,7 @@ from freehold.postgres.cnpg import desired
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.postgres.cluster import cnpg_cluster, credential_reset, steps, superuser
+from freehold_controllers.postgres.cluster import cnpg_cluster, restore, steps
 from freehold_controllers.postgres.cluster.context import Provisioner
 from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
 from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
@@ -44,14 +44,14 @@ CLOUDNATIVEPG = Provisioner(
     resource_type=CNPG_CLUSTERS,
     children=desired.optional_children,
     steps={
-        superuser.SECRETS_READY: superuser.reconcile_superuser_secret,
+        cnpg_cluster.SECRETS_READY: steps.reconcile_superuser_secret,
         cnpg_cluster.OBJECT_STORE_READY: steps.reconcile_object_store,
         cnpg_cluster.PROVISIONED: cnpg_cluster.reconcile_cnpg_cluster,
         cnpg_cluster.PARAMETERS_APPLIED: cnpg_cluster.apply_parameters,
         steps.POOLER_READY: steps.reconcile_poolers,
         steps.BACKUP_READY: steps.reconcile_backups,
         steps.CONFIG_MAPS_READY: steps.reconcile_config_map,
-        credential_reset.CREDENTIALS_SWEPT: credential_reset.sweep_credentials,
+        restore.CREDENTIALS_SWEPT: restore.sweep_credentials,
         steps.REQUESTS_DONE: steps.handle_operations,
     },
     observe=cnpg_cluster.observe_cnpg_cluster,

@@ -8,8 +8,8 @@ from typing import Any
 from freehold.api.common import ResourceRef
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Key, Object
-from freehold.postgres.api import consent, effective
-from freehold.postgres.api.cluster import CLUSTER, PostgresClusterSpec, namespace_denial
+from freehold.postgres.api import effective
+from freehold.postgres.api.cluster import CLUSTER, PostgresClusterSpec, extension_denial, namespace_denial
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec, referenced_cluster
@@ -83,7 +83,7 @@ def _validate_database(spec: PostgresDatabaseSpec, key: Key, cluster: Object) ->
     cluster_spec = cluster.parsed(PostgresClusterSpec)
     if denial := namespace_denial(cluster_spec, cluster.key, key.namespace):
         return (denial,)
-    denials = (consent.extension_denial(cluster_spec, cluster.key, each.extensions) for each in spec.databases)
+    denials = (extension_denial(cluster_spec, cluster.key, each.extensions) for each in spec.databases)
     return tuple(f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each)
 
 

@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import datetime
+
 from freehold.kube.objects import Object
 from freehold.postgres.api import parameters, versions
 from freehold.postgres.api.children import CNPG_CLUSTERS
-from freehold.postgres.api.cluster import ProvisionerWrite
+from freehold.postgres.api.cluster import MajorUpgradeStatus, ProvisionerWrite
 from freehold.postgres.api.common import ObjectReference
 from freehold.postgres.api.versions import MajorVersionChange
 from freehold.postgres.cnpg import cluster, phases
 from freehold.postgres.cnpg.phases import ClusterHealth, LastWrite
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import OperationResult, translate_write_errors
-from freehold_controllers.postgres.cluster import restore, upgrades
+from freehold_controllers.postgres.cluster import restore
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
-from freehold_controllers.postgres.cluster.superuser import SECRETS_READY
 
 PROVISIONED = "Provisioned"
 """Condition type: the CloudNativePG Cluster matches the spec, not counting PostgreSQL parameters."""
-PARAMETERS_APPLIED, OBJECT_STORE_READY = "ParametersApplied", "ObjectStoreReady"
+PARAMETERS_APPLIED, OBJECT_STORE_READY, SECRETS_READY = "ParametersApplied", "ObjectStoreReady", "SecretsReady"
 
 _EVENTS = {
     OperationResult.CREATED: ("ClusterCreationStarted", "CloudNativePG makes the cluster"),
@@ -92,7 +94,7 @@ def _record_upgrade(ctx: ClusterReconcileContext, live: Object) -> MajorVersionC
     upgrade = cluster.pending_upgrade(ctx.desired, live)
     before = ctx.status.before.postgres_major_upgrade_status or ()
     now = ctx.deps.now.replace(microsecond=0)
-    history = upgrades.update_upgrade_history(before, upgrade, cluster.data_major_version(live), now)
+    history = update_upgrade_history(before, upgrade, cluster.data_major_version(live), now)
     ctx.status.update(postgres_major_upgrade_status=list(history) or None)
     return upgrade
 
@@ -103,7 +105,7 @@ async def apply_parameters(ctx: ClusterReconcileContext) -> None:
     Raises:
         ReconcileError: CloudNativePG rejected the parameters, or another field manager set conflicting values.
     """
-    live = require_owned_cluster(ctx)
+    live = ctx.require_owned_cluster()
     plan = parameters.plan_parameters(ctx.desired.settings.postgresql_config or {}, live)
     if plan.apply is not None:
         body = parameters.build_apply_body(plan.apply, live)
@@ -115,18 +117,6 @@ async def apply_parameters(ctx: ClusterReconcileContext) -> None:
     if plan.conflicts:
         raise ReconcileError("ParametersContested", "; ".join(map(str, plan.conflicts)))
     ctx.status.set_true(PARAMETERS_APPLIED, "ParametersApplied", "parameters are as declared")
-
-
-def require_owned_cluster(ctx: ClusterReconcileContext) -> Object:
-    """Return the CloudNativePG Cluster if the claim proves that we own it.
-
-    Raises:
-        ReconcileError: The Cluster does not exist, or its ownership is not proven.
-    """
-    live = ctx.owned_cluster
-    if live is None or ctx.owned_uid != live.uid:
-        raise ReconcileError("ClusterNotReady", "there is no CloudNativePG Cluster of ours yet", waiting=True)
-    return live
 
 
 def observe_cnpg_cluster(ctx: ClusterReconcileContext) -> ClusterHealth | None:
@@ -166,3 +156,48 @@ def _last_write(ctx: ClusterReconcileContext, live: Object) -> ProvisionerWrite:
         return before
     phase = live.status.get("phase", "")
     return ProvisionerWrite(generation=live.generation, time=ctx.deps.now, digest=digest, phase=phase)
+
+
+MAX_UPGRADE_HISTORY = 10
+"""Maximum number of major upgrades kept in the status."""
+
+
+def update_upgrade_history(
+    before: Sequence[MajorUpgradeStatus], upgrade: MajorVersionChange | None, major: int | None, now: datetime
+) -> tuple[MajorUpgradeStatus, ...]:
+    """Return the major upgrade history after an observation.
+
+    Args:
+        before: Recorded upgrades, oldest first.
+        upgrade: The pending upgrade, or None if the major version is unchanged.
+        major: Major version of the data, or None if unknown.
+    """
+    *earlier, last = before or (None,)
+    kept = tuple(each for each in earlier if each)
+    if upgrade is not None:
+        return (*kept, *_latest_upgrade_entries(last, upgrade, now))[-MAX_UPGRADE_HISTORY:]
+    if last is None or last.phase == "Held":
+        # A blocked upgrade is no longer requested.
+        return kept
+    if last.phase == "Upgrading" and str(major) == last.target_pg_version:
+        last = last.model_copy(update={"phase": "Completed", "completed_at": now})
+    return (*kept, last)
+
+
+def _latest_upgrade_entries(
+    last: MajorUpgradeStatus | None, upgrade: MajorVersionChange, now: datetime
+) -> tuple[MajorUpgradeStatus, ...]:
+    version_pair = (str(upgrade.from_), str(upgrade.to))
+    same = last is not None and (last.source_pg_version, last.target_pg_version) == version_pair
+    phase = "Held" if upgrade.blocker else "Upgrading"
+    if last is not None and same and last.phase == phase:
+        return (last,)
+    new = MajorUpgradeStatus.model_validate(
+        {
+            "phase": phase,
+            "sourcePgVersion": version_pair[0],
+            "targetPgVersion": version_pair[1],
+            "startedAt": None if upgrade.blocker else now,
+        }
+    )
+    return (new,) if last is None or last.phase == "Held" else (last, new)

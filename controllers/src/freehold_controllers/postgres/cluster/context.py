@@ -14,6 +14,7 @@ from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.phases import ClusterHealth
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.children import ChildClient, OwnershipStrategy, cluster_ownership
 from freehold_controllers.postgres.context import PostgresDependencies
@@ -80,6 +81,17 @@ class ClusterReconcileContext:
     def owned_cluster(self) -> Object | None:
         """`live` if its owner references point to this resource, otherwise None."""
         return self.live if self.live is not None and ownership.is_owned_by(self.live, self.owner) else None
+
+    def require_owned_cluster(self) -> Object:
+        """Return `live` if the claim proves that we own it.
+
+        Raises:
+            ReconcileError: The Cluster does not exist, or its ownership is not proven.
+        """
+        live = self.owned_cluster
+        if live is None or self.owned_uid != live.uid:
+            raise ReconcileError("ClusterNotReady", "there is no CloudNativePG Cluster of ours yet", waiting=True)
+        return live
 
     @property
     def ownership_strategy(self) -> OwnershipStrategy:

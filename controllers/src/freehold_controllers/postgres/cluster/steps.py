@@ -9,16 +9,16 @@ from typing import Any
 from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.kube.errors import AlreadyExists, NotServed
-from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, Object
+from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
 from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS
 from freehold.postgres.api.cluster import BackupStatus, ClusterResources, PoolerStatus, ScheduleStatus
-from freehold.postgres.api.common import LocalReference
-from freehold.postgres.cnpg import backups, cluster, connectivity, operations
+from freehold.postgres.api.common import SUPERUSER, KeySelector, LocalReference
+from freehold.postgres.cnpg import backups, cluster, connectivity, operations, secrets
 from freehold.postgres.cnpg.backups import BACKUP_BACKENDS
-from freehold.postgres.cnpg.diff import Struct
+from freehold.postgres.cnpg.diff import METADATA, Struct
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership, translate_write_errors
-from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, require_owned_cluster
+from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, SECRETS_READY
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 
 POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
@@ -58,7 +58,7 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
     Raises:
         ReconcileError: A Pooler cannot be written, has failed or is not ready.
     """
-    live = require_owned_cluster(ctx)
+    live = ctx.require_owned_cluster()
     desired = connectivity.build_poolers(ctx.desired, ctx.owner)
     names = (ctx.names.pooler("rw"), ctx.names.pooler("ro"))
     live_poolers = await _ensure_all(ctx, POOLERS, desired, connectivity.POOLER_FIELDS, names)
@@ -87,7 +87,7 @@ async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
     Raises:
         ReconcileError: A schedule cannot be written, the ObjectStore is not ready, or WAL archiving fails.
     """
-    require_owned_cluster(ctx)
+    ctx.require_owned_cluster()
     desired = backups.build_schedules(ctx.desired, ctx.owner)
     backends = {each.schedule_name(ctx.names): each.name for each in BACKUP_BACKENDS}
     schedules = await _ensure_all(ctx, SCHEDULED_BACKUPS, desired, backups.SCHEDULE_FIELDS, backends)
@@ -96,7 +96,7 @@ async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
     )
     if ctx.desired.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
         raise ReconcileError("ObjectStoreNotReady", "backups wait for their object storage", waiting=True)
-    if ctx.desired.archive and (failure := cluster.archiving_error(require_owned_cluster(ctx))):
+    if ctx.desired.archive and (failure := cluster.archiving_error(ctx.require_owned_cluster())):
         message = (
             f"the log isn't archived, and fills the volumes ({failure}): see to the credentials of the object storage, "
             f"and that no other cluster named {ctx.owner.name} has archived there"
@@ -115,13 +115,13 @@ async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
         ReconcileError: The ConfigMap cannot be written, or the server certificate does not exist yet.
     """
     desired = connectivity.build_cluster_config_map(
-        ctx.desired, ctx.owner, ctx.superuser_secret, require_owned_cluster(ctx)
+        ctx.desired, ctx.owner, ctx.superuser_secret, ctx.require_owned_cluster()
     )
     result = await ctx.children.ensure(CONFIG_MAPS, desired, connectivity.CONFIG_MAP_FIELDS, child_ownership(ctx.owner))
     resources = ctx.status.current.resources or ClusterResources()
     reference = LocalReference(name=result.live.name)
     ctx.status.update(resources=resources.model_copy(update={"config_map_ref": reference}))
-    if connectivity.ca_secret_name(require_owned_cluster(ctx)) is None:
+    if connectivity.ca_secret_name(ctx.require_owned_cluster()) is None:
         raise ReconcileError(
             "CertificatesPending", "CloudNativePG hasn't made the server's certificate yet", waiting=True
         )
@@ -179,7 +179,7 @@ async def handle_operations(ctx: ClusterReconcileContext) -> None:
         ReconcileError: An operation cannot be started.
     """
     errors = []
-    for name, value in operations.pending_operations(ctx.resource.annotations, require_owned_cluster(ctx)).items():
+    for name, value in operations.pending_operations(ctx.resource.annotations, ctx.require_owned_cluster()).items():
         try:
             with translate_write_errors(f"annotation {name}"):
                 await _handle_operation(ctx, name, value)
@@ -196,7 +196,7 @@ async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str 
     elif value is not None and name == BACKUP_ANNOTATION:
         await _start_backup(ctx, value)
     ctx.live = await ctx.children.patch(
-        CNPG_CLUSTERS, require_owned_cluster(ctx), operations.mark_handled(name, value, require_owned_cluster(ctx))
+        CNPG_CLUSTERS, ctx.require_owned_cluster(), operations.mark_handled(name, value, ctx.require_owned_cluster())
     )
     if value is not None:
         reason, template = _OPERATION_EVENTS[name]
@@ -204,7 +204,7 @@ async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str 
 
 
 async def _start_switchover(ctx: ClusterReconcileContext, instance: str) -> None:
-    live, deps = require_owned_cluster(ctx), ctx.deps
+    live, deps = ctx.require_owned_cluster(), ctx.deps
     if patch := operations.switchover_patch(live, instance, deps.now):
         if blocker := operations.switchover_blocker(live, instance):
             raise ReconcileError("SwitchoverImpossible", blocker)
@@ -214,7 +214,7 @@ async def _start_switchover(ctx: ClusterReconcileContext, instance: str) -> None
 
 
 async def _start_backup(ctx: ClusterReconcileContext, value: str) -> None:
-    live = require_owned_cluster(ctx)
+    live = ctx.require_owned_cluster()
     desired = operations.build_backups(ctx.desired, ctx.owner, live, value)
     if not desired:
         raise ReconcileError(
@@ -228,3 +228,31 @@ async def _start_backup(ctx: ClusterReconcileContext, value: str) -> None:
     for each in desired:
         with suppress(AlreadyExists):
             await ctx.deps.kube.create(BACKUPS, each, live.namespace, field_manager=ctx.deps.manager)
+
+
+_SUPERUSER_SECRET_FIELDS = Struct({"metadata": METADATA})
+"""Only metadata is compared. The data is never rewritten."""
+
+
+async def reconcile_superuser_secret(ctx: ClusterReconcileContext) -> None:
+    """Create the superuser Secret, or validate the user-provided one.
+
+    Raises:
+        ReconcileError: The Secret cannot be used.
+    """
+    resources = ctx.status.before.resources or ClusterResources()
+    published = resources.super_user_secret_ref
+    name = secrets.superuser_secret_name(ctx.spec, published.name if published else None, ctx.names)
+    ctx.superuser_secret = name
+    if ctx.spec.password_config:
+        await ctx.deps.watch_secret(ctx.key, ctx.owner.namespace, name)
+        live = await ctx.children.get(SECRETS, name, ctx.owner.namespace)
+        if unusable := secrets.check_secret(name, live, SUPERUSER):
+            raise ReconcileError(unusable.problem, str(unusable))
+    else:
+        ctx.watch(SECRETS.kind, name)
+        desired = secrets.build_password_secret(name, SUPERUSER, secrets.generate_password(ctx.deps.random), ctx.owner)
+        await ctx.children.ensure(SECRETS, desired, _SUPERUSER_SECRET_FIELDS, child_ownership(ctx.owner))
+    selector = KeySelector(name=name, key="password")
+    ctx.status.update(resources=resources.model_copy(update={"super_user_secret_ref": selector}))
+    ctx.status.set_true(SECRETS_READY, "SuperUserSecretReady", f"Secret {name} is there")

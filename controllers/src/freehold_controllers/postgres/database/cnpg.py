@@ -1,7 +1,7 @@
 """Manage databases and roles through CloudNativePG.
 
-No other module in this package depends on the structure of CloudNativePG objects. `sync_roles` is the only writer of a
-cluster's role list. PostgresDatabases request roles in their status, and their claims decide which requests count.
+No other module in this package depends on the structure of CloudNativePG objects. The reconciler writes a cluster's role
+list in one place. PostgresDatabases request roles in their status, and their claims decide which requests count.
 """
 
 from __future__ import annotations

@@ -28,6 +28,15 @@ from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseCl
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
 from freehold_controllers.postgres.status import PostgresStatusWriter
 
+CLUSTER_READY, CLAIMED, SECRETS_READY, ROLES_READY = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
+DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
+    "DatabasesReady",
+    "PrivilegesReady",
+    "ConfigMapsReady",
+    "CleanedUp",
+)
+"""Condition types, one for each step."""
+
 
 class DatabaseResource:
     """Reconcile state of one PostgresDatabase.

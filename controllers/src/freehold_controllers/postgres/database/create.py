@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from freehold.postgres.api import consent
+from freehold.postgres.api.cluster import adoption_denial, extension_denial
 from freehold.postgres.api.common import LocalReference
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, RoleStatus
 from freehold.postgres.cnpg import roles, secrets
@@ -18,15 +18,16 @@ from freehold.postgres.sql.privileges import TERMINATE_UNAUTHORIZED_SESSIONS, Da
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
-from freehold_controllers.postgres.database.conditions import (
+from freehold_controllers.postgres.database.context import (
     CLAIMED,
     CONFIG_MAPS_READY,
     DATABASES_READY,
     PRIVILEGES_READY,
     ROLES_READY,
     SECRETS_READY,
+    DatabaseContext,
+    DatabaseResource,
 )
-from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
 from freehold_controllers.postgres.database.secrets import reconcile_config_map, reconcile_secrets
 
 
@@ -73,7 +74,7 @@ _UNOWNED_REASONS = {
 
 
 async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Run the steps that precede `sync_roles`. Claims and Secrets are reconciled even if the server is unreachable."""
+    """Run the steps that precede the role sync. Claims and Secrets are reconciled even if the server is unreachable."""
     reachable = isinstance(database.cluster.state, ReachableServer)
     with database.step(CLAIMED):
         for key in _declared_keys(database, entry):
@@ -92,7 +93,7 @@ async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition)
 
 
 async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Run the steps that follow `sync_roles`.
+    """Run the steps that follow the role sync.
 
     The ConfigMap comes last, so that pods that wait for it start only when the database is usable.
     """
@@ -136,9 +137,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
     _require_unlisted(database, entry, states)
     _require_unprivileged(database, entry, states)
     foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
-    denial = consent.adoption_denial(
-        database.cluster.server().spec, database.cluster.key, database.owner.namespace, foreign
-    )
+    denial = adoption_denial(database.cluster.server().spec, database.cluster.key, database.owner.namespace, foreign)
     for each in foreign:
         description, (reason, problem) = f"{each[0].lower()} {each[1]}", _UNOWNED_REASONS[states[each]]
         if entry.adoption_policy != "adopt":
@@ -209,7 +208,7 @@ def _require_roles_ready(database: DatabaseContext) -> None:
 
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
-    if denial := consent.extension_denial(database.cluster.server().spec, database.cluster.key, entry.extensions):
+    if denial := extension_denial(database.cluster.server().spec, database.cluster.key, entry.extensions):
         raise ReconcileError("ExtensionNotAllowed", denial)
     observed = database.observed
     if observed is None:

@@ -17,7 +17,7 @@ from freehold_controllers.postgres.database.context import DatabaseContext
 
 
 async def prepare_removal(database: DatabaseContext) -> None:
-    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before `sync_roles`.
+    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before the role sync.
 
     Raises:
         ReconcileError: Removal is blocked or still in progress.
@@ -43,7 +43,7 @@ async def prepare_removal(database: DatabaseContext) -> None:
 
 
 async def finish_removal(database: DatabaseContext) -> None:
-    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after `sync_roles`.
+    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after the role sync.
 
     Raises:
         ReconcileError: Roles remain.
@@ -59,7 +59,7 @@ async def finish_removal(database: DatabaseContext) -> None:
 
 
 async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Request the removal of roles that the database no longer declares. Runs before `sync_roles`.
+    """Request the removal of roles that the database no longer declares. Runs before the role sync.
 
     Their objects are reassigned to the database owner.
 
@@ -75,7 +75,7 @@ async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> 
 
 
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Delete the unused read-only Secret once the retired roles are gone. Runs after `sync_roles`.
+    """Delete the unused read-only Secret once the retired roles are gone. Runs after the role sync.
 
     Raises:
         ReconcileError: Roles remain.

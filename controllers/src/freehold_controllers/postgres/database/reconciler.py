@@ -9,7 +9,7 @@ crash. A failure of one resource or database does not block the others.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import timedelta
 
@@ -22,17 +22,31 @@ from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
 from freehold.postgres.api.cluster import PostgresClusterSpec, namespace_denial
 from freehold.postgres.api.common import CLUSTERS, DATABASES
-from freehold.postgres.api.database import DATABASE, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
+from freehold.postgres.api.database import DATABASE, ROLE_CLASS, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
+from freehold.postgres.cnpg.phases import Phase
+from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
+from freehold.postgres.sql.catalog import OwnershipState
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import READY
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database import conditions, create, delete, roles
+from freehold_controllers.postgres.database import create, delete
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
-from freehold_controllers.postgres.database.conditions import CLAIMED, CLEANED_UP
-from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
-from freehold_controllers.postgres.status import PAUSED
+from freehold_controllers.postgres.database.context import (
+    CLAIMED,
+    CLEANED_UP,
+    CLUSTER_READY,
+    CONFIG_MAPS_READY,
+    DATABASES_READY,
+    PRIVILEGES_READY,
+    ROLES_READY,
+    SECRETS_READY,
+    DatabaseContext,
+    DatabaseResource,
+)
+from freehold_controllers.postgres.status import CONVERGED, PAUSED
 from freehold_controllers.postgres.watches import list_cluster_databases
 from freehold_controllers.runtime.worker import ReconcileOutcome, Result
 
@@ -70,7 +84,7 @@ async def reconcile_databases(
             await _prepare(resource)
     if isinstance(cluster.state, ReachableServer) and not cluster.paused:
         await create.cancel_forbidden_copies(cluster, resources)
-        await roles.sync_roles(cluster.state, resources)
+        await _sync_roles(cluster.state, resources)
     for resource in resources:
         with _isolate_errors(resource, failed):
             if not resource.blocked:
@@ -213,5 +227,123 @@ async def _write_status_or_finalize(resource: DatabaseResource) -> None:
     if resource.finalized and not resource.blocked:
         await finalizers.remove(deps.kube, DATABASES, resource.resource, deps.manager)
     else:
-        conditions.summarize_status(resource)
+        _summarize_status(resource)
         await resource.status.write()
+
+
+async def _sync_roles(server: ReachableServer, resources: Sequence[DatabaseResource]) -> None:
+    """Write the roles of all PostgresDatabases to the Cluster in one patch, and record their owners.
+
+    Args:
+        resources: All PostgresDatabases on the cluster. The roles of a blocked resource are left unchanged.
+
+    Raises:
+        Conflict: The role list or the cluster's status changed concurrently.
+    """
+    writer, cnpg = server.status, server.cnpg
+    previous = writer.before.managed_roles_status
+    owners = (previous.role_owners if previous else None) or {}
+    requesters = [_build_requester(each) for each in resources]
+    existing = {name for class_, name in server.observed if class_ == ROLE_CLASS}
+    requested = {intent.role for each in requesters for intent in each.intents or ()}
+    state = RoleState(
+        owners=owners,
+        deleted_uids={each.uid for each in owners.values()} - {each.owner.uid for each in requesters},
+        missing=requested - existing,
+        existing=existing,
+    )
+    merged = cnpg.merge_roles(requesters, state)
+    status = cnpg.roles_status(merged)
+    # A listed role without an owner counts as foreign, so add owners before the write and remove them after.
+    writer.update(managed_roles_status=status.model_copy(update={"role_owners": {**owners, **merged.owners} or None}))
+    await writer.checkpoint()
+    try:
+        await cnpg.write_roles(merged)
+    except ReconcileError as error:
+        # Only resources that are waiting for a role change report this error.
+        server.roles_error = error
+        return
+    writer.update(managed_roles_status=status)
+    await writer.checkpoint()
+
+
+def _build_requester(resource: DatabaseResource) -> RoleRequester:
+    created = resource.resource.created or resource.cluster.deps.now
+    return RoleRequester(resource.role_owner, created, None if resource.blocked else tuple(_role_intents(resource)))
+
+
+def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
+    claims = resource.claims
+    for role in (role for each in resource.databases for role in each.roles.values()):
+        key = (ROLE_CLASS, role.name)
+        ownership = claims.ownership_state(key)
+        accepted = ownership in (OwnershipState.OWNED, OwnershipState.MISSING) or (
+            ownership is OwnershipState.ABSENT and claims.has_create_attempt(key)
+        )
+        if accepted and (role.secret_ref or not role.exists):
+            secret = role.secret_ref.name if role.secret_ref else ""
+            yield RoleIntent(role.name, secret, role.exists, owned=ownership is OwnershipState.OWNED)
+
+
+_SUCCESS_REASONS = {
+    CLAIMED: ("ClaimsHeld", "no other resource has its databases and roles"),
+    SECRETS_READY: ("SecretsCreated", "all roles have their Secrets"),
+    ROLES_READY: ("RolesAvailable", "all roles have the passwords of their Secrets"),
+    DATABASES_READY: ("DatabasesAvailable", "all databases are as declared"),
+    PRIVILEGES_READY: ("PrivilegesGranted", "all privileges are as declared"),
+    CONFIG_MAPS_READY: ("ConfigMapsCreated", "all databases have their ConfigMaps"),
+    CLEANED_UP: ("NothingLeft", "nothing is left of what is no longer declared"),
+}
+"""Reason and message of each step's condition when it is true."""
+
+
+def _summarize_status(resource: DatabaseResource) -> None:
+    """Set the conditions and phase from the step results. Conditions of steps that did not run are unchanged."""
+    status, state, obj = resource.status, resource.cluster.state, resource.resource
+    unreachable = state if isinstance(state, ReconcileError) else None
+    if unreachable:
+        status.set_error(CLUSTER_READY, unreachable)
+    else:
+        status.set_true(CLUSTER_READY, "ClusterAvailable", f"{resource.cluster.key} answers")
+    errors = [each for type_ in _SUCCESS_REASONS if (each := _set_step_condition(resource, type_))]
+    paused = resource.blocked is not None and resource.blocked.reason == PAUSED
+    if not paused:
+        for database in resource.databases:
+            first = resource.blocked or next(iter(database.errors.values()), unreachable)
+            database.update_status(ready=first is None and not database.removed, message=str(first) if first else None)
+    status.update(databases=[each.status for each in resource.databases] or None)
+    # Report errors that need user action before those that only need time.
+    error = resource.blocked or min(errors, key=lambda each: each.waiting, default=unreachable)
+    if error:
+        status.set_error(CONVERGED, error)
+    else:
+        status.set_true(CONVERGED, "Converged", "all is as declared")
+        status.update(converged_generation=obj.generation)
+    usable = not (unreachable or obj.deleting) and all(each.status.ready for each in resource.databases)
+    if error is None or (paused and usable):
+        status.set_true(READY, "DatabasesAvailable", "all databases can be used")
+        status.update(phase=Phase.READY)
+        return
+    status.set_error(READY, error)
+    waiting_phase = Phase.PENDING if unreachable or paused else Phase.PROVISIONING
+    status.update(phase="Deleting" if obj.deleting else waiting_phase if error.waiting else Phase.FAILED)
+    if status.before.phase in (None, Phase.READY):
+        status.update(last_transition_time=resource.cluster.deps.now.replace(microsecond=0))
+
+
+def _set_step_condition(resource: DatabaseResource, type_: str) -> ReconcileError | None:
+    """Set a step's condition from its results for all databases, and return the combined error, if any."""
+    errors = {each.status.name: each.errors[type_] for each in resource.databases if type_ in each.errors}
+    if errors:
+        worst = min(errors.values(), key=lambda each: each.waiting)
+        message = "; ".join(f"{name}: {each}" for name, each in errors.items())
+        error = ReconcileError(
+            worst.reason, message, retryable=any(each.retryable for each in errors.values()), waiting=worst.waiting
+        )
+        resource.status.set_error(type_, error)
+        return error
+    declared = [each for each in resource.databases if each.entry]
+    if declared and all(type_ in each.passed for each in declared):
+        reason, message = _SUCCESS_REASONS[type_]
+        resource.status.set_true(type_, reason, message)
+    return None

@@ -11,7 +11,7 @@ from datetime import timedelta
 from freehold.api.reasons import WAITING, Blocked, Reason
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.observation import Depth
-from freehold_controllers.common.metrics import LastSuccessMetrics
+from freehold_controllers.common.last_success import LastSuccessMetrics
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.common.status import is_healthy
 from freehold_controllers.runtime.worker import Result

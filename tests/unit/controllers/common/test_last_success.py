@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from freehold.kube.objects import Key
 from freehold.telemetry.metrics import REGISTRY
-from freehold_controllers.common.metrics import LastSuccessMetrics
+from freehold_controllers.common.last_success import LastSuccessMetrics
 from tests.harness.fakes.reconciler import new_env
 
 AGE, OVERDUE = "freehold_last_success_age_seconds", "freehold_deep_observations_overdue"

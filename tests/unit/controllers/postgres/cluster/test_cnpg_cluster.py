@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 from freehold.postgres.api.versions import MajorVersionChange, UpgradeBlocker
-from freehold_controllers.postgres.cluster.upgrades import MAX_UPGRADE_HISTORY, update_upgrade_history
+from freehold_controllers.postgres.cluster.cnpg_cluster import MAX_UPGRADE_HISTORY, update_upgrade_history
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 LATER = NOW + timedelta(minutes=5)

@@ -1,0 +1,73 @@
+"""Gauges for the time since the last successful reconcile. Importing this module registers them."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from freehold.kube.objects import Key
+from freehold.telemetry.metrics import CallbackGauge, GaugeSamples
+
+_LAST_SUCCESS_AGE = CallbackGauge(
+    "freehold_last_success_age_seconds",
+    "Longest time that a resource of this process has gone without a successful reconcile, by kind; at most since the "
+    "process took it on. Resources that wait on purpose, such as paused ones, don't count.",
+    ["kind"],
+)
+_DEEP_OBSERVATIONS_OVERDUE = CallbackGauge(
+    "freehold_deep_observations_overdue",
+    "Resources of this process without a successful deep observation for twice its interval, by kind.",
+    ["kind"],
+)
+
+
+@dataclass(slots=True)
+class _SuccessTimes:
+    """Monotonic times of a resource's last success and last deep observation, and the deep interval, in seconds."""
+
+    success: float
+    deep: float
+    interval: float
+
+
+class LastSuccessMetrics:
+    """Exports the time since the last successful reconcile of this process's resources.
+
+    The status cannot provide this, because it has no timestamp that changes on every reconcile.
+    """
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._times: dict[Key, _SuccessTimes] = {}
+        _LAST_SUCCESS_AGE.set_callback(self._ages)
+        _DEEP_OBSERVATIONS_OVERDUE.set_callback(self._overdue)
+
+    def track(self, key: Key, interval: float) -> None:
+        """Start tracking a resource if it is new, and set the seconds between its deep observations."""
+        now = self._clock()
+        self._times.setdefault(key, _SuccessTimes(now, now, interval)).interval = interval
+
+    def record_success(self, key: Key, *, deep: bool) -> None:
+        """Record a successful reconcile. `deep` is True if it included a deep observation."""
+        if times := self._times.get(key):
+            times.success = self._clock()
+            if deep:
+                times.deep = times.success
+
+    def forget(self, key: Key) -> None:
+        """Stop tracking a resource."""
+        self._times.pop(key, None)
+
+    def _ages(self) -> GaugeSamples:
+        now, ages = self._clock(), dict[tuple[str], float]()
+        for key, times in self._times.items():
+            ages[key.kind,] = max(ages.get((key.kind,), 0), now - times.success)
+        return ages.items()
+
+    def _overdue(self) -> GaugeSamples:
+        now, overdue = self._clock(), Counter[tuple[str]]()
+        for key, times in self._times.items():
+            overdue[key.kind,] += now - times.deep > 2 * times.interval
+        return overdue.items()

@@ -137,10 +137,10 @@ class AdmissionResults:
             "api_calls_per_create": max(each.calls for each in self.admissions.values()),
             f"p50_ratio_{max_size}_to_{min_size}": round(self.growth, 2),
             "decisions_per_second_core": round(self.decisions),
-            f"p50_go_over_ours_{max_size}": round(largest.concurrent.p50_ratio, 1),
-            f"p99_go_over_ours_{max_size}": round(largest.concurrent.p99_ratio, 1),
-            f"p50_go_over_ours_{max_size}_alone": round(largest.sequential.p50_ratio, 1),
-            f"p99_go_over_ours_{max_size}_alone": round(largest.sequential.p99_ratio, 1),
+            f"p50_go_over_freehold_{max_size}": round(largest.concurrent.p50_ratio, 1),
+            f"p99_go_over_freehold_{max_size}": round(largest.concurrent.p99_ratio, 1),
+            f"p50_go_over_freehold_{max_size}_sequential": round(largest.sequential.p50_ratio, 1),
+            f"p99_go_over_freehold_{max_size}_sequential": round(largest.sequential.p99_ratio, 1),
             "memory_mib": round(self.mib),
             "start_seconds": round(self.start, 2),
         }
@@ -151,7 +151,7 @@ async def _measure_admission(
 ) -> AdmissionCost:
     for handler in (environment.client, baseline):
         if await handler.admits(environment.conflicting_review()):
-            raise RuntimeError("a handler admits a second owner")
+            raise RuntimeError("a handler admitted a second owner")
     async with environment.create_reviews(run_size.reviews) as reviews:
         before = environment.request_count()
         await environment.client.measure_latencies(reviews)
@@ -253,13 +253,15 @@ async def _start_baseline(environment: AdmissionEnvironment, program: Path) -> W
         log=environment.webhook.folder / "listing.log",
     )
     handler = WebhookClient(environment.http, f"https://127.0.0.1:{port}/validate")
-    await eventually(handler.is_listening, "the comparison to listen")
+    await eventually(handler.is_listening, "the Go webhook to listen")
     return handler
 
 
 def _print(metrics: AdmissionResults, console: Console) -> None:
-    columns = ("objects", "at once", "calls", "ours p50", "p99", "list p50", "p99", "x p50", "x p99")
-    table = Table(*columns, title="Admission of a new object; milliseconds, and how many times ours listing takes")
+    columns = ("objects", "concurrency", "calls", "Freehold p50", "p99", "list p50", "p99", "x p50", "x p99")
+    table = Table(
+        *columns, title="Admission latency of a new object in ms, and the ratio of a listing webhook to Freehold"
+    )
     for size, cost in metrics.admissions.items():
         for concurrency, comparison in ((1, cost.sequential), (CONCURRENT_APPLIES, cost.concurrent)):
             times = (comparison.freehold.p50, comparison.freehold.p99, comparison.baseline.p50, comparison.baseline.p99)
@@ -279,7 +281,9 @@ def _print(metrics: AdmissionResults, console: Console) -> None:
 
 def run(
     *,
-    quick: Annotated[bool, typer.Option("--quick", help="Fewer objects and runs: some two minutes.")] = False,
+    quick: Annotated[
+        bool, typer.Option("--quick", help="Use fewer objects and runs. Takes about two minutes.")
+    ] = False,
     record: results.RecordOption = False,
 ) -> None:
     """Run the benchmark, and print a table and a final line of JSON. Takes about ten minutes."""

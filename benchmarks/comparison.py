@@ -32,10 +32,10 @@ from tests.harness.tenants.seed import PASSWORD
 
 LABELS = {
     "mib": "MiB resident",
-    "seconds_to_synced": "seconds until all were reconciled",
-    "cpu_seconds": "processor seconds until then",
-    "statements_per_resync": "statements of a resync",
-    "creates_per_second": "creates a second",
+    "seconds_to_synced": "seconds to reconcile all resources",
+    "cpu_seconds": "CPU seconds to reconcile all resources",
+    "statements_per_resync": "statements per resync",
+    "creates_per_second": "creates per second",
 }
 
 
@@ -119,7 +119,7 @@ def run(*, resources: int = 10_000, creates: int = 300, record: RecordOption = F
 
     sides = {"Freehold": freehold_results, "Go": go_results}
     report = BenchmarkReport(
-        "comparison", f"Freehold and a minimal operator in Go, {resources:,} resources", "figure", *sides
+        "comparison", f"Freehold and a minimal operator in Go, {resources:,} resources", "metric", *sides
     )
     for (name, label), panel in zip(LABELS.items(), report.add_panels("", *LABELS.values()), strict=True):
         report.add_row(label, freehold_results[name], go_results[name])
@@ -128,7 +128,7 @@ def run(*, resources: int = 10_000, creates: int = 300, record: RecordOption = F
         )
     rate_limited_seconds = (side["statements_per_resync"] / DEFAULT_ACCOUNT_RATE_LIMIT.rate for side in sides.values())
     report.add_row(
-        f"seconds of an account's budget for a resync (statements / {DEFAULT_ACCOUNT_RATE_LIMIT.rate})",
+        f"seconds per resync at the account rate limit (statements / {DEFAULT_ACCOUNT_RATE_LIMIT.rate})",
         *rate_limited_seconds,
     )
     report.finish(

@@ -118,7 +118,7 @@ def main() -> None:
                 rates, usage = asyncio.run(_measure(emulator, progress))
         finally:
             emulator.stop()
-    table = Table("statement", "by second", "by CPU second", title=f"One core; target {TARGET_RATE} by CPU second")
+    table = Table("statement", "per second", "by CPU second", title=f"One core; target {TARGET_RATE} per CPU second")
     for title, rate in rates.items():
         table.add_row(title, f"{rate.per_second:,.0f}", f"{rate.per_cpu_second:,.0f}")
     console.print(table)

@@ -74,7 +74,7 @@ def _measure_failover(
             if shard in lost and epoch > epochs[shard]
         }
 
-    poll_until(lambda: failover_times().keys() == lost, "the others to take over")
+    poll_until(lambda: failover_times().keys() == lost, "the other replicas to take over")
     return sorted(failover_times().values())
 
 
@@ -95,13 +95,14 @@ def run(*, rounds: int = 2, schemas: int = 128, lease_duration: int = 15, record
             replicas.append(installation.start_replica())
             wait_for_rebalance(replicas)
             poll_until(
-                lambda: not any(metric_sum(each.metrics, "freehold_queue_ready") for each in replicas), "idle members"
+                lambda: not any(metric_sum(each.metrics, "freehold_queue_ready") for each in replicas),
+                "the replicas to be idle",
             )
             times[signal] += _measure_failover(installation, replicas.pop(0), signal, probes)
 
-    title = f"Seconds until another member works on a partition, with Leases of {lease_duration} s"
-    report = BenchmarkReport("failover", title, "signal", "partitions", "least", "median", "most")
-    (panel,) = report.add_panels("seconds since the signal", "share of the partitions that are worked on again")
+    title = f"Seconds until another replica takes over a shard, with Leases of {lease_duration} s"
+    report = BenchmarkReport("failover", title, "signal", "shards", "minimum", "median", "maximum")
+    (panel,) = report.add_panels("seconds since the signal", "fraction of shards taken over")
     for signal, each in times.items():
         report.add_row(signal.name, len(each), min(each), statistics.median(each), max(each))
         panel.ecdf(each, label=signal.name)

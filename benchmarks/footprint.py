@@ -72,25 +72,25 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
 
     baseline, synced = baseline_timeline.points[-1], timeline.points[-1]
     extra_mib = (synced.usage.mib - baseline.usage.mib) * 10_000 / resources
-    title = f"Start of a schema controller with {stubs.KIND_COUNT} kinds"
-    report = BenchmarkReport("footprint", title, "figure", f"{len(dataset.templates)} resources", f"{resources:,} more")
+    title = f"Startup of a schema controller with {stubs.KIND_COUNT} kinds"
+    report = BenchmarkReport("footprint", title, "metric", f"{len(dataset.templates)} resources", f"{resources:,} more")
     report.add_row("MiB resident", baseline.usage.mib, synced.usage.mib)
     report.add_row("MiB for 10,000 resources", "", extra_mib)
     report.add_row("seconds to the first reconcile", baseline_startup, median(startup_times))
     report.add_row(
-        f"the same, least and most of {len(startup_times)} starts",
+        f"minimum and maximum of {len(startup_times)} starts",
         "",
         f"{min(startup_times):.2f}, {max(startup_times):.2f}",
     )
-    report.add_row("seconds until all were reconciled", baseline.seconds, synced.seconds)
-    report.add_row("processor seconds until then", baseline.usage.cpu_seconds, synced.usage.cpu_seconds)
-    report.add_row("statements until then", baseline.statements, synced.statements)
-    report.add_row("MiB of the account controller beside it", account_before.mib, account.mib)
-    report.add_row("bytes in etcd for a resource and its claim", "", dataset.stored_bytes / resources)
+    report.add_row("seconds to reconcile all resources", baseline.seconds, synced.seconds)
+    report.add_row("CPU seconds to reconcile all resources", baseline.usage.cpu_seconds, synced.usage.cpu_seconds)
+    report.add_row("statements to reconcile all resources", baseline.statements, synced.statements)
+    report.add_row("MiB resident, account controller", account_before.mib, account.mib)
+    report.add_row("etcd bytes per resource, including its claim", "", dataset.stored_bytes / resources)
     memory, work = report.add_panels("seconds since the start", "MiB resident", "reconciles")
     seconds = [each.seconds for each in timeline.points]
     memory.plot(seconds, [each.usage.mib for each in timeline.points], label=f"{resources:,} resources")
-    memory.axhline(baseline.usage.mib, color="grey", linestyle=":", label="without them")
+    memory.axhline(baseline.usage.mib, color="grey", linestyle=":", label="baseline")
     work.plot(seconds, [each.reconciles for each in timeline.points])
     metrics = {
         "mib_10000_resources": extra_mib,

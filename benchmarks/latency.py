@@ -81,7 +81,7 @@ async def _time_apply(kube: KubeClient, item: DatasetItem, request: Awaitable[Ob
         async for event in events:
             if is_healthy(event.object) and event.object.status["observedGeneration"] == applied.generation:
                 return ApplySample(item.name, sent, time.time() - sent)
-    raise TimeoutError(f"{item.kind.name} {item.name} did not get Ready")
+    raise TimeoutError(f"{item.kind.name} {item.name} did not become Ready")
 
 
 async def _measure_load(
@@ -127,20 +127,20 @@ async def _measure(
         webhook, replica = site.start_replica(), installation.start_replica()
         register_webhook(installation.control_plane, webhook.url, site.authority.pair.certificate)
         await eventually(webhook.ready, "the webhook to be ready")
-        poll_until(lambda: reconcile_count(replica) >= dataset.size, "the first pass")
+        poll_until(lambda: reconcile_count(replica) >= dataset.size, "the initial reconcile")
         times = {"idle": await _measure_load(dataset, replica, dataset.items("idle", samples))}
         replica.stop()
 
         dataset.seed(resources)
         replica = installation.start_replica("--resync-interval=10")
-        poll_until(lambda: replica.unready_reason() is None, "the lists")
+        poll_until(lambda: replica.unready_reason() is None, "the initial lists")
         times["resync"] = await _measure_load(dataset, replica, dataset.items("resync", samples))
         replica.stop()
 
         dataset.remove_from_etcd("synced")
         replica = installation.start_replica()
-        poll_until(lambda: replica.unready_reason() is None, "the lists")
-        for load, prefix, rate_limit in (("flood_within_budget", "slow", None), ("flood", "fast", HIGH_RATE_LIMIT)):
+        poll_until(lambda: replica.unready_reason() is None, "the initial lists")
+        for load, prefix, rate_limit in (("flood_rate_limited", "slow", None), ("flood", "fast", HIGH_RATE_LIMIT)):
             # The default rate limit applies only if no ProviderConfig of the account sets one.
             for tenant in (dataset.tenant, neighbor):
                 tenant.apply_provider(USER, budget=rate_limit)
@@ -157,7 +157,7 @@ def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, recor
     with Installation.open() as installation:
         times = asyncio.run(_measure(installation, Dataset(installation), resources, flood, samples))
 
-    columns = ("load", "applies", "others/s", "queued", "acted p50", "acted max", "Ready p50", "Ready max")
+    columns = ("load", "applies", "others/s", "queued", "statement p50", "statement max", "Ready p50", "Ready max")
     report = BenchmarkReport("latency", "Seconds from apply to the first statement and to Ready", *columns)
     panels = report.add_panels("load", "seconds to the first statement", "seconds to Ready")
     metrics: dict[str, float] = {}

@@ -125,11 +125,13 @@ def _run_phases(
 
     def apply(size: str, generation: int) -> None:
         tenant.kubectl("apply", "--server-side", "-f", "-", input=_manifests(size))
-        wait_until(lambda: _states(tenant) == [f"{generation}:{generation}:True"] * total, 120, "all to be ready")
+        wait_until(
+            lambda: _states(tenant) == [f"{generation}:{generation}:True"] * total, 120, "all resources to be ready"
+        )
 
     yield "create", total, meter.measure(lambda: apply("SMALL", 1), total + 1)
-    yield "change a field", total, meter.measure(lambda: apply("MEDIUM", 2), total + 1)
-    yield "resync, nothing changed", total, meter.measure(lambda: _wait_for_resync(schema_controller), 0)
+    yield "update one field", total, meter.measure(lambda: apply("MEDIUM", 2), total + 1)
+    yield "resync without changes", total, meter.measure(lambda: _wait_for_resync(schema_controller), 0)
     yield "delete", total, meter.measure(lambda: _delete(tenant), total + 1)
 
 
@@ -139,13 +141,13 @@ def _wait_for_resync(schema_controller: ControllerProcess) -> None:
     wait_until(
         lambda: schema_controller.reconciles("Schema") >= before + OBJECTS_PER_KIND,
         10 * RESYNC_SECONDS,
-        "schemas to be looked at again",
+        "the schemas to be observed again",
     )
 
 
 def _delete(tenant: Tenant) -> None:
     tenant.kubectl("delete", "warehouse,schema,database", "--all", "--wait=false")
-    wait_until(lambda: not _states(tenant) and not tenant.get("Database", "bench"), 120, "all to be gone")
+    wait_until(lambda: not _states(tenant) and not tenant.get("Database", "bench"), 120, "all resources to be deleted")
 
 
 def _states(tenant: Tenant) -> list[str]:
@@ -159,7 +161,7 @@ def main() -> None:
     """Run the benchmark, and print a table and a final line of JSON."""
     console = Console()
     columns = ("phase", "objects", "reads", "changes", "GETs", "API writes")
-    table = Table(*columns, title="Cost an object, by phase of its life")
+    table = Table(*columns, title="Cost per object, by lifecycle phase")
     metrics: dict[str, dict[str, float]] = {}
     started = time.monotonic()
     with _start_freehold() as (control_plane, emulator, schema_controller):
@@ -168,7 +170,7 @@ def main() -> None:
             metrics[phase] = per_object
             table.add_row(phase, str(objects), *(f"{value:.2f}" for value in per_object.values()))
     console.print(table)
-    console.print(f"{time.monotonic() - started:.0f} s in all", highlight=False)
+    console.print(f"{time.monotonic() - started:.0f} s in total", highlight=False)
     print(orjson.dumps({"benchmark": "lifecycle", "per_object": metrics}).decode())
 
 

@@ -74,9 +74,9 @@ def run(*, record: results.RecordOption = False) -> None:
         finally:
             emulator.stop()
     rows = mib_per_10000_rows()
-    table = Table("what", "MiB", title="Memory of a controller")
-    table.add_row(f"a session (mean of {MEASURED_SESSIONS})", f"{connection:.3f}")
-    table.add_row("10,000 rows of SHOW TABLES in a snapshot", f"{rows:.2f}")
+    table = Table("item", "MiB", title="Memory of a controller")
+    table.add_row(f"one session (mean of {MEASURED_SESSIONS})", f"{connection:.3f}")
+    table.add_row("10,000 rows of SHOW TABLES in the SHOW cache", f"{rows:.2f}")
     Console().print(table)
     metrics = {"mib_per_connection": round(connection, 3), "mib_per_10000_rows": round(rows, 2)}
     if record:

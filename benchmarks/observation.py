@@ -109,7 +109,7 @@ class ClientBenchmark:
                 self._settings, kind, target, depth, TAG, details=details, not_before=not_before
             )
             if observation is None:
-                raise RuntimeError(f"{target} isn't there")
+                raise RuntimeError(f"{target} not found")
 
         return observe
 
@@ -203,7 +203,7 @@ async def _mib_per_10000_rows() -> float:
     finally:
         tracemalloc.stop()
     if cached.size != 10_000:
-        raise RuntimeError(f"{cached.size} rows were kept")
+        raise RuntimeError(f"{cached.size} rows were cached")
     return used / 2**20
 
 
@@ -297,7 +297,7 @@ class ControllerBenchmark:
         def reconciles() -> float:
             return self._schema.reconciles("Table") - before
 
-        wait_until(lambda: reconciles() >= times * CONTROLLER_TABLES, 600 * times, "tables to be looked at again")
+        wait_until(lambda: reconciles() >= times * CONTROLLER_TABLES, 600 * times, "the tables to be observed again")
         return reconciles()
 
     @staticmethod
@@ -317,7 +317,7 @@ TARGETS = {
 
 
 def _print(metrics: Mapping[str, float], console: Console) -> None:
-    table = Table("figure", "value", "target", title="An interval in which nothing happens")
+    table = Table("metric", "value", "target", title="One resync interval without changes")
     for name, value in metrics.items():
         table.add_row(name, f"{value:g}", str(TARGETS.get(name, "")))
     console.print(table)

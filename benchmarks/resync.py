@@ -55,23 +55,21 @@ def run(
         "cpu_seconds": (end.usage.cpu_seconds - begin.usage.cpu_seconds) / measured_resyncs,
     }
     title = f"A resync of {resources:,} idle resources of {len(SEEDED_KINDS)} kinds in {len(dataset.schemas)} schemas"
-    report = BenchmarkReport("resync", title, "figure", "value")
+    report = BenchmarkReport("resync", title, "metric", "value")
     report.add_row("statements", metrics["statements_per_resync"])
-    report.add_row(f"of these, SHOW of one of the {len(scopes)} scopes", scope_queries / measured_resyncs)
-    report.add_row(
-        "of these, others: deep looks and single objects", (len(statements) - scope_queries) / measured_resyncs
-    )
+    report.add_row(f"of these, SHOW queries for the {len(scopes)} scopes", scope_queries / measured_resyncs)
+    report.add_row("of these, detail and single-object queries", (len(statements) - scope_queries) / measured_resyncs)
     report.add_row("reads from the API server", (request_counts["GET"] + request_counts["LIST"]) / measured_resyncs)
     report.add_row("writes to the API server in all resyncs, without Leases", metrics["api_writes"])
-    report.add_row("processor seconds of the controller", metrics["cpu_seconds"])
+    report.add_row("CPU seconds of the controller", metrics["cpu_seconds"])
     report.add_row("seconds", (end.seconds - begin.seconds) / measured_resyncs)
     report.add_row("MiB resident before", begin.usage.mib)
     report.add_row("MiB resident after", end.usage.mib)
-    panels = report.add_panels("seconds since the start", "reconciles", "statements", "processor seconds")
+    panels = report.add_panels("seconds since the start", "reconciles", "statements", "CPU seconds")
     series = zip(*((each.reconciles, each.statements, each.usage.cpu_seconds) for each in timeline.points), strict=True)
     for panel, values in zip(panels, series, strict=True):
         panel.plot([each.seconds for each in timeline.points], values)
-        panel.axvspan(0, begin.seconds, color="0.92", label="first pass")
+        panel.axvspan(0, begin.seconds, color="0.92", label="initial reconcile")
     report.finish(metrics, Goal("api_writes", maximum=0), record=record)
 
 

@@ -74,8 +74,8 @@ def _apply_roles_slowly(tenant: Tenant, stop: Event) -> None:
 
 def run(
     *,
-    seconds: Annotated[int, typer.Option(help="Length of each of the four measurements.")] = 30,
-    workers: Annotated[int, typer.Option(help="Resources that a member works on at a time.")] = 8,
+    seconds: Annotated[int, typer.Option(help="Duration of each of the four measurements.")] = 30,
+    workers: Annotated[int, typer.Option(help="Concurrent reconciles per replica.")] = 8,
     backlog: int = 1_500,
     schemas: int = 256,
     record: RecordOption = False,
@@ -106,8 +106,8 @@ def run(
                 stop.set()
             trickle.result()
 
-    title = f"Replicas of {workers} workers, statements of {1000 * STATEMENT_SECONDS:g} ms"
-    columns = ("replicas", "partitions", "budget", "creates/s", "speed-up", "statements/s", "CPU share")
+    title = f"Replicas with {workers} workers each, statement latency {1000 * STATEMENT_SECONDS:g} ms"
+    columns = ("replicas", "shards", "rate limit", "creates/s", "speed-up", "statements/s", "CPU share")
     report = BenchmarkReport("scale", title, *columns)
     baseline = windows[0].creates
     for replicas, shards, each in zip(REPLICAS, shard_counts, windows, strict=True):
@@ -129,14 +129,14 @@ def run(
         limited.statements,
         f"{limited.cpu_utilization:.0%}",
     )
-    creates, statements = report.add_panels("replicas", "creates a second", "statements a second")
+    creates, statements = report.add_panels("replicas", "creates per second", "statements per second")
     names = [str(each) for each in REPLICAS]
     creates.bar_label(creates.bar(names, [each.creates for each in windows]), fmt="%.1f")
-    creates.plot(names, [baseline * each for each in REPLICAS], "k:", label="in proportion")
-    statements.bar([*names, "3, with budget"], [each.statements for each in (*windows, limited)])
-    statements.hlines(rate_limit, len(names) - 0.5, len(names) + 0.5, "k", ":", label="budget")
-    metrics = {"speedup_3": windows[-1].creates / baseline, "share_of_budget": limited.statements / rate_limit}
-    report.finish(metrics, Goal("speedup_3", minimum=2.7), Goal("share_of_budget", minimum=0.95), record=record)
+    creates.plot(names, [baseline * each for each in REPLICAS], "k:", label="linear scaling")
+    statements.bar([*names, "3, rate limited"], [each.statements for each in (*windows, limited)])
+    statements.hlines(rate_limit, len(names) - 0.5, len(names) + 0.5, "k", ":", label="rate limit")
+    metrics = {"speedup_3": windows[-1].creates / baseline, "fraction_of_rate_limit": limited.statements / rate_limit}
+    report.finish(metrics, Goal("speedup_3", minimum=2.7), Goal("fraction_of_rate_limit", minimum=0.95), record=record)
 
 
 if __name__ == "__main__":

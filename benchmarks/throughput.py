@@ -51,7 +51,7 @@ SETTLE_SECONDS = 10.0
 """Time for rate shares to adjust to demand, which takes several Lease renewals."""
 WINDOW_SECONDS = 20.0
 
-SCENARIOS: dict[str, tuple[int | None, ...]] = {"two that want all": (None, None), "one that wants little": (None, 4)}
+SCENARIOS: dict[str, tuple[int | None, ...]] = {"two busy senders": (None, None), "one light sender": (None, 4)}
 """Statements per second of each sender. None means as many as the rate limit allows."""
 
 SENDERS = ("sender-0", "sender-1")
@@ -62,7 +62,7 @@ WAREHOUSES = 10
 CHANGES = 31
 WAREHOUSE = KINDS["Warehouse"].resource.path
 
-TARGETS = {"share_of_budget": ">= 0.95", "twentieth_provider_p50_ratio": "<= 1.2", "loop_stall_ms": "<= 50"}
+TARGETS = {"fraction_of_rate_limit": ">= 0.95", "twentieth_provider_p50_ratio": "<= 1.2", "loop_stall_ms": "<= 50"}
 
 
 class ThroughputBenchmark:
@@ -102,7 +102,7 @@ class ThroughputBenchmark:
             account="FREEHOLD-DEVSTACK",
             user="ANNA",
             password=PASSWORD,
-            budget=RATE_LIMIT,
+            rate_limit=RATE_LIMIT,
             rate=rate,
             health_port=port,
         )
@@ -201,13 +201,16 @@ def _is_ready(resource: Object, generation: int) -> bool:
 
 def _print(shares: dict[str, float], medians: tuple[float, float], metrics: dict[str, float], console: Console) -> None:
     table = Table(
-        "situation", "figure", title=f"Statements at {1000 * LATENCY_SECONDS:g} ms, {RATE_LIMIT} a second allowed"
+        "scenario",
+        "metric",
+        title=f"Statement latency {1000 * LATENCY_SECONDS:g} ms, rate limit {RATE_LIMIT} per second",
     )
     for name, share in shares.items():
-        table.add_row(f"{name}: part of the budget that was sent", f"{share:.3f}")
-    table.add_row("all providers answer: median of a change", f"{1000 * medians[0]:.0f} ms")
+        table.add_row(f"{name}: fraction of the rate limit used", f"{share:.3f}")
+    table.add_row("all providers respond: median update latency", f"{1000 * medians[0]:.0f} ms")
     table.add_row(
-        f"{HANGING_PROVIDERS} of {HANGING_PROVIDERS + 1} hang: median of a change", f"{1000 * medians[1]:.0f} ms"
+        f"{HANGING_PROVIDERS} of {HANGING_PROVIDERS + 1} providers hang: median update latency",
+        f"{1000 * medians[1]:.0f} ms",
     )
     console.print(table)
     for name, target in TARGETS.items():
@@ -215,7 +218,7 @@ def _print(shares: dict[str, float], medians: tuple[float, float], metrics: dict
 
 
 def run(
-    *, record: Annotated[bool, typer.Option("--record", help="Keep the figures in benchmarks/results.")] = False
+    *, record: Annotated[bool, typer.Option("--record", help="Save the results in benchmarks/results.")] = False
 ) -> None:
     """Run the benchmark, and print a table and a final line of JSON. Takes about two minutes."""
     console = Console()
@@ -225,7 +228,7 @@ def run(
         medians = asyncio.run(benchmark.measure_isolation())
     shares = {name: share for name, (share, _) in measurements.items()}
     metrics = {
-        "share_of_budget": round(min(shares.values()), 3),
+        "fraction_of_rate_limit": round(min(shares.values()), 3),
         "twentieth_provider_p50_ratio": round(medians[1] / medians[0], 2),
         "loop_stall_ms": round(max(stall for _, stall in measurements.values()), 1),
     }

@@ -1,5 +1,5 @@
-// Command admission_go is a minimal admission webhook that finds out whether a name is taken the way that most do: at
-// each admission it lists, by a label with the name's hash, all objects of the kind from the API server.
+// Command admission_go is a minimal admission webhook that checks name ownership in the usual way: on each
+// request it lists the objects of the kind from the API server, selected by a label with the hash of the name.
 package main
 
 import (
@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 )
 
-// hashLabel is the label that objects carry the hash of their name in.
+// hashLabel holds the hash of an object's name.
 const hashLabel = "benchmark.freehold.dev/name-hash"
 
 func main() {
@@ -50,7 +50,7 @@ func run(port int, certificates string) error {
 	return manager.Start(ctrl.SetupSignalHandler())
 }
 
-// ownership refuses a name that another object of the kind has.
+// ownership denies a name that another object of the kind uses.
 type ownership struct {
 	client client.Client
 }

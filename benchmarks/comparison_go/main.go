@@ -1,6 +1,6 @@
-// Command comparison_go is the least that an operator for Snowflake on controller-runtime does: it caches every kind,
-// and reconciles each object by itself, with statements of its own. It has no driver, rate limit, references, events or
-// claims, compares nothing, and writes nothing while an object exists: a real one costs more.
+// Command comparison_go is a minimal Snowflake operator on controller-runtime. It caches every kind and sends
+// separate statements for each object. It has no driver, rate limit, references, events, claims or diff, and writes
+// nothing while an object exists. A real operator costs more.
 package main
 
 import (
@@ -119,7 +119,7 @@ func (r *reconciler[K]) Reconcile(ctx context.Context, object *resource[K]) (ctr
 	return ctrl.Result{RequeueAfter: resync}, nil
 }
 
-// observe returns the object's row of SHOW; nil where there is none.
+// observe returns the object's SHOW row, or nil if there is none.
 func (r *reconciler[K]) observe(names *strings.Replacer) (map[string]string, error) {
 	row, err := r.snowflake.firstRow(names.Replace(r.sql.Show))
 	if row != nil && r.sql.Describe != "" {

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// A scheme tells kinds apart by their Go types.
+// A scheme distinguishes kinds by their Go types.
 type (
 	table      struct{}
 	view       struct{}

@@ -9,7 +9,7 @@ import (
 	"net/http"
 )
 
-// snowflake speaks as much of the drivers' protocol as it takes.
+// snowflake is a minimal client for the protocol of Snowflake's drivers.
 type snowflake struct {
 	URL, CA string
 	Login   map[string]string
@@ -36,7 +36,7 @@ func (s *snowflake) logIn() error {
 	return err
 }
 
-// firstRow runs a statement; nil where it has no rows.
+// firstRow runs a statement and returns its first row, or nil.
 func (s *snowflake) firstRow(statement string) (map[string]string, error) {
 	got, err := s.post("/queries/v1/query-request", map[string]any{"sqlText": statement})
 	if err != nil || len(got.Data.RowSet) == 0 {

@@ -83,7 +83,7 @@ class WebhookClient:
             for review in pending:
                 started = time.perf_counter()
                 if not await self.admits(review):
-                    raise RuntimeError(f"{self._url} refuses what nobody owns")
+                    raise RuntimeError(f"{self._url} denied an unclaimed name")
                 times.append(time.perf_counter() - started)
 
         await asyncio.gather(*(send_pending() for _ in range(concurrency)))

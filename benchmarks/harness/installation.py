@@ -91,7 +91,7 @@ def poll_until(condition: Callable[[], bool], description: str, interval: float 
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while not condition():
         if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {TIMEOUT_SECONDS:g} s in vain for {description}")
+            raise TimeoutError(f"timed out after {TIMEOUT_SECONDS:g} s waiting for {description}")
         time.sleep(interval)
 
 
@@ -118,6 +118,6 @@ def wait_for_rebalance(replicas: Sequence[ControllerProcess]) -> list[int]:
 
     poll_until(
         lambda: sum(counts := shard_counts()) == SHARD_COUNT and max(counts) - min(counts) <= 1,
-        "the partitions to be divided",
+        "the shards to be assigned",
     )
     return shard_counts()

@@ -31,7 +31,7 @@ class Goal:
         """Return whether a value meets the goal, as rich markup."""
         outcome = "[green]met[/]" if self.minimum <= value <= self.maximum else "[bold red]MISSED[/]"
         bound = f"at most {self.maximum:g}" if math.isfinite(self.maximum) else f"at least {self.minimum:g}"
-        return f"goal {outcome}: {self.metric} is {value:.3g}, and should be {bound}"
+        return f"goal {outcome}: {self.metric} is {value:.3g}, expected {bound}"
 
 
 class BenchmarkReport:

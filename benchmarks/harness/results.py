@@ -16,7 +16,7 @@ import typer
 
 FOLDER = Path(__file__).parents[1] / "results"
 
-RecordOption = Annotated[bool, typer.Option("--record", help="Keep the figures in benchmarks/results.")]
+RecordOption = Annotated[bool, typer.Option("--record", help="Save the results in benchmarks/results.")]
 
 
 def record(benchmark: str, metrics: Mapping[str, object], **details: object) -> Path:
@@ -30,7 +30,7 @@ def record(benchmark: str, metrics: Mapping[str, object], **details: object) -> 
         "date": datetime.now(UTC).date().isoformat(),
         "machine": _describe_machine(),
         "command": " ".join(("python -m", f"benchmarks.{benchmark}", *sys.argv[1:])),
-        "figures": metrics,
+        "metrics": metrics,
         **details,
     }
     path = FOLDER / f"{benchmark}.json"

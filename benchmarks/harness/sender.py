@@ -46,7 +46,7 @@ class SenderConfig(BaseModel, frozen=True):
         name: Name of its Lease. Also part of every query tag.
         namespace: Namespace of the Lease.
         host: Host of the emulator. `port`, `ca`, `account`, `user` and `password` also refer to the emulator.
-        budget: Rate limit of the account, used as both statements per second and burst.
+        rate_limit: Rate limit of the account, used as both statements per second and burst.
         rate: Statements per second, or None for as many as the rate limit allows.
     """
 
@@ -59,7 +59,7 @@ class SenderConfig(BaseModel, frozen=True):
     account: str
     user: str
     password: str
-    budget: int
+    rate_limit: int
     rate: int | None
     health_port: int
 
@@ -139,7 +139,7 @@ async def main(sender: SenderConfig) -> None:
     async with kube, snowflake:
         account_info = await snowflake.verify(sender.settings)
         settings = replace(sender.settings, account_key=account_info.key)
-        account = RateLimit(rate=sender.budget, burst=sender.budget)
+        account = RateLimit(rate=sender.rate_limit, burst=sender.rate_limit)
         sharing.rate_limiter.set_limits(account_info.key, RateLimits(_UNLIMITED, account))
         watches = [Watch(LEASES, namespace=sender.namespace, map_change=sharing.on_lease_change)]
         process = Manager(kube, process_settings, watches, lease_annotations=sharing.lease_annotations)

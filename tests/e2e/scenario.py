@@ -67,7 +67,7 @@ class Scenario:
             return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._claims())])
 
         wait_until(
-            lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be gone", remaining
+            lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be deleted", remaining
         )
 
     def _unready(self) -> Iterable[str]:

@@ -15,6 +15,6 @@ def completed_steps() -> list[Step]:
 @pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)
 def test_demo_step(demo: SnowflakeDemo, completed_steps: list[Step], step: Step) -> None:
     if tuple(completed_steps) != STEPS[: STEPS.index(step)]:
-        pytest.skip("an earlier step has failed")
+        pytest.skip("an earlier step failed")
     demo.run_step(step)
     completed_steps.append(step)

@@ -44,7 +44,7 @@ def run_pod(cluster: Cluster, name: str, image: str) -> None:
 
 def await_service_account(cluster: Cluster) -> None:
     path = cluster.api.path("v1", "ServiceAccount", name="default")
-    wait_until(lambda: cluster.api.get(path) is not None, 60, "the default service account to be made")
+    wait_until(lambda: cluster.api.get(path) is not None, 60, "the default service account to be created")
 
 
 class ClusterFootprint:
@@ -198,6 +198,6 @@ def test_no_process_survives_killed_supervisor(owned_cluster: tuple[Cluster, sub
     cluster, _ = owned_cluster
     with record_footprint(cluster) as footprint:
         cluster.record.supervisor.signal(signal.SIGKILL)
-        wait_until(lambda: footprint.running() == [], 20, "all processes to be gone")
+        wait_until(lambda: footprint.running() == [], 20, "all processes to exit")
         Cluster(cluster.name).stop()
         assert footprint.leftovers() == []

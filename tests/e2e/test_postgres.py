@@ -45,7 +45,7 @@ class DemoProgress:
                 self.succeeded[step] = False
                 self.demo.run_step(step)
                 self.succeeded[step] = True
-            assert self.succeeded[step], f"the step {step.__name__} has failed before"
+            assert self.succeeded[step], f"the step {step.__name__} failed earlier"
         return self.demo
 
 
@@ -80,7 +80,9 @@ def test_role_cannot_connect_to_other_database(demo_with_tables: PostgresDemo, r
 
 def test_pooler_accepts_only_the_roles_own_password(demo_with_tables: PostgresDemo) -> None:
     login = demo_with_tables.login("shop", "app-catalog", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
-    demo_with_tables.wait_for(lambda: not demo_with_tables.sql_error(login), 60, "the pooler's Service to lead to it")
+    demo_with_tables.wait_for(
+        lambda: not demo_with_tables.sql_error(login), 60, "the pooler's Service to accept connections"
+    )
     other_password = demo_with_tables.login("shop", "app-catalog", "admin").password
     assert "authentication failed" in demo_with_tables.sql_error(replace(login, password=other_password))
 
@@ -121,14 +123,16 @@ def clone_cluster(demo: PostgresDemo) -> None:
     assert demo.sql(team.login("catalog", "rw"), "SELECT name FROM items") == "teapot"
     for login in stale:
         assert WRONG_PASSWORD in demo.sql_error(replace(login, host=clone_superuser.host)), login
-        assert not demo.sql_error(login), "the source is as it was"
+        assert not demo.sql_error(login), "the source must be unchanged"
     can_log_in = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname !~ '^(cnpg|streaming)_' ORDER BY 1"
     assert demo.sql(clone_superuser, can_log_in).split() == ["catalog_admin", "catalog_rw", "postgres"]
 
     demo.sql(clone_superuser, "CREATE ROLE newcomer LOGIN PASSWORD 'known'")
     team.patch_spec(cluster, allowedNamespaces=["shop"])
     team.wait_ready(cluster)
-    assert not demo.sql_error(replace(clone_superuser, user="newcomer", password="known")), "it is swept once"
+    assert not demo.sql_error(replace(clone_superuser, user="newcomer", password="known")), (
+        "the credentials must be reset only once"
+    )
     team.delete(database, cluster)
 
 

@@ -109,7 +109,7 @@ class ReleaseLifecycle:
             each["spec"]["replicas"] for each in api.items(api.path("apps/v1", "Deployment", SYSTEM_NAMESPACE))
         )
         pods = api.path("v1", "Pod", SYSTEM_NAMESPACE)
-        self.demo.wait_for(lambda: len(api.items(pods)) == desired, TIMEOUT_SECONDS, "replaced pods to be gone")
+        self.demo.wait_for(lambda: len(api.items(pods)) == desired, TIMEOUT_SECONDS, "the replaced pods to be deleted")
         return api.items(pods)
 
     def assert_unchanged(self, *, old_release: bool = False) -> None:
@@ -154,11 +154,11 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     demo.run(f"kubectl create secret generic snowflake --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     # The Service's endpoints lag behind its pods.
     demo.wait_for(
-        lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to be reached"
+        lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to be reachable"
     )
     demo.run("kubectl apply -f providerconfig.yaml")
     demo.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
-    demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to know the account")
+    demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to cache the account")
     for kind, spec in SPECS.items():
         demo.cluster.api.create(manifest(kind, "lasting", spec | {"name": "LASTING"}))
     demo.run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
@@ -223,7 +223,9 @@ def each_controller_scales(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run(f"kubectl wait {deployments} --for=jsonpath={{.status.readyReplicas}}=2 {WAIT}")
     halves = [[SHARD_COUNT // 2] * 2] * len(DOMAINS)
     lifecycle.demo.wait_for(
-        lambda: [_shard_counts(lifecycle, each) for each in DOMAINS] == halves, TIMEOUT_SECONDS, "work to be shared"
+        lambda: [_shard_counts(lifecycle, each) for each in DOMAINS] == halves,
+        TIMEOUT_SECONDS,
+        "the shards to be assigned",
     )
     lifecycle.assert_unchanged()
 
@@ -231,7 +233,7 @@ def each_controller_scales(lifecycle: ReleaseLifecycle) -> None:
 def uninstall_keeps_resources_claims_and_objects(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run(UNINSTALL)
     leftovers = f"pods,rolebindings,validatingwebhookconfigurations --namespace={SYSTEM_NAMESPACE} {FREEHOLD_SELECTOR}"
-    lifecycle.demo.wait_for(lambda: not lifecycle.list_items(leftovers), TIMEOUT_SECONDS, "the release to be gone")
+    lifecycle.demo.wait_for(lambda: not lifecycle.list_items(leftovers), TIMEOUT_SECONDS, "the release to be deleted")
     assert lifecycle.ownership() == lifecycle.initial_ownership
     assert not lifecycle.changes()
 
@@ -250,7 +252,7 @@ def doctor_reports_healthy(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.wait_for(
         lambda: _shard_counts(lifecycle, "account") == _shard_counts(lifecycle, "schema") == [SHARD_COUNT],
         TIMEOUT_SECONDS,
-        "all to be taken over",
+        "all shards to be taken over",
     )
     cluster = lifecycle.demo.cluster
     command = cluster.command(str(BIN / "freehold"), "doctor", "--output=json")
@@ -348,7 +350,7 @@ def lifecycle() -> Iterator[ReleaseLifecycle]:
 def test_release_lifecycle(lifecycle: ReleaseLifecycle, step: Callable[[ReleaseLifecycle], None]) -> None:
     if lifecycle.completed_steps != STEPS.index(step):
         pytest.skip(
-            f"it builds on the step {STEPS[lifecycle.completed_steps].__name__}, which has failed or wasn't selected"
+            f"depends on the step {STEPS[lifecycle.completed_steps].__name__}, which failed or was not selected"
         )
     try:
         step(lifecycle)

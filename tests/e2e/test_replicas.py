@@ -78,7 +78,9 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     yield demo
     sequences = demo.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM_NAMESPACE)
     demo.cluster.api.delete(sequences)
-    demo.wait_for(lambda: not demo.cluster.api.items(sequences, limit="1"), TIMEOUT_SECONDS, "the sequences to be gone")
+    demo.wait_for(
+        lambda: not demo.cluster.api.items(sequences, limit="1"), TIMEOUT_SECONDS, "the sequences to be deleted"
+    )
     demo.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
 
 
@@ -119,7 +121,7 @@ class Replicas:
             group.create_task(load())
             yield
             stop.set()
-        await eventually(self._ready, TIMEOUT_SECONDS, "all to be Ready", every=1)
+        await eventually(self._ready, TIMEOUT_SECONDS, "all resources to be Ready", every=1)
 
     async def _ready(self) -> bool:
         pages = self.kube.list(SEQUENCES, SYSTEM_NAMESPACE)
@@ -136,7 +138,7 @@ class Replicas:
         """Lower the rate limit until statements queue up. Replicas can then send them without the API server."""
         await self.set_rate_limit({"perController": {"rate": 1, "burst": 1}})
         target = len(self.applied) + 14
-        await until(lambda: len(self.applied) >= target, "statements to pile up")
+        await until(lambda: len(self.applied) >= target, "statements to be queued")
 
     async def wait_until_working(self, count: int) -> None:
         """Wait until `count` replicas own all shards and each has created an object since this call."""
@@ -149,7 +151,7 @@ class Replicas:
             active_replicas = {owner.replica for owner in assignment.owners.values() if owner.epoch in epochs}
             return len(assignment.owners) == SHARD_COUNT and len(assignment.replicas) == len(active_replicas) == count
 
-        await eventually(all_working, TIMEOUT_SECONDS, f"{count} members to work", every=0.5)
+        await eventually(all_working, TIMEOUT_SECONDS, f"{count} replicas to hold shards", every=0.5)
 
     def verify_journal(self) -> None:
         """Assert that no statement was sent by a former shard owner, and that each object was created once."""
@@ -181,7 +183,7 @@ async def test_all_replicas_work_after_scale_up_and_take_over_after_scale_down(r
     replicas.verify_journal()
 
 
-@pytest.mark.parametrize("allowed_port", [account.PORT, None], ids=["but from Snowflake", "from everything"])
+@pytest.mark.parametrize("allowed_port", [account.PORT, None], ids=["except from Snowflake", "from everything"])
 async def test_isolated_node_stops_sending_and_rejoins(replicas: Replicas, allowed_port: int | None) -> None:
     await replicas.scale(2)
     async with replicas.under_load():

@@ -29,7 +29,8 @@ WAIT = f"--timeout={TIMEOUT_SECONDS}s"
 def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     """Freehold with strict admission and self-managed certificates, a verified account, and a team's namespace."""
     demo.run(
-        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
+        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace"
+        " --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{demo.account.host}}}"
         " --set certificates.mode=selfManaged --set strictAdmission=true --set schema.replicas=0"
     )
@@ -45,11 +46,11 @@ def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.cluster.kubectl("create", "namespace", TEAM, check=False)
     api = demo.cluster.api
     dry_run = partial(api.create, database(0), dryRun="All")
-    demo.wait_for(lambda: not denial_message(dry_run), TIMEOUT_SECONDS, "the webhook to know the account")
+    demo.wait_for(lambda: not denial_message(dry_run), TIMEOUT_SECONDS, "the webhook to cache the account")
     yield demo
     databases = api.path(API_VERSION, "Database", TEAM)
     api.delete(databases)
-    demo.wait_for(lambda: not api.items(databases, limit="1"), TIMEOUT_SECONDS, "the databases to be gone")
+    demo.wait_for(lambda: not api.items(databases, limit="1"), TIMEOUT_SECONDS, "the databases to be deleted")
     demo.run(f"kubectl delete -f providerconfig.yaml {WAIT}")
     demo.run(UNINSTALL)
 
@@ -68,7 +69,7 @@ def test_rolling_restart_under_load_fails_no_admission(strict_demo: SnowflakeDem
         strict_demo.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM_NAMESPACE}")
         strict_demo.run(f"kubectl rollout status deployment/freehold-webhook --namespace {SYSTEM_NAMESPACE} {WAIT}")
         strict_demo.wait_for(
-            lambda: len(webhook_pods(strict_demo)) == 2, TIMEOUT_SECONDS, "the replaced pods to be gone"
+            lambda: len(webhook_pods(strict_demo)) == 2, TIMEOUT_SECONDS, "the replaced pods to be deleted"
         )
     assert not [each for each in denials if each]
     created = strict_demo.kubectl_json("get", "databases", f"--namespace={TEAM}")["items"]

@@ -66,7 +66,8 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
     demo.run(
-        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
+        f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace"
+        " --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{account.host}}} --set fieldExports.enabled=true"
         " --set certificates.mode=selfManaged --set webhook.replicas=1 --set postgres.replicas=0"
         # Reserve CPU, for which the control plane and the test also compete.
@@ -111,7 +112,7 @@ def test_shuffled_platform_is_created_corrected_and_fully_deleted(demo: Snowflak
     wait_until(
         lambda: not _uncorrected_drift(account),
         TIMEOUT_SECONDS,
-        "drift to be mended",
+        "drift to be corrected",
         lambda: _uncorrected_drift(account),
     )
     scenario.wait_ready(TIMEOUT_SECONDS)

@@ -16,7 +16,7 @@ GUIDE = ROOT / "docs/guides/gitops.md"
 def kstatus(resource: Mapping[str, Any]) -> str:
     """Return the status of a resource by kstatus's generic rules.
 
-    Source: kubernetes-sigs/cli-utils, `pkg/kstatus/status/generic.go` and `status.ensure_go`, in the order of `Compute`.
+    Source: kubernetes-sigs/cli-utils, `pkg/kstatus/status/generic.go` and `status.go`, in the order of `Compute`.
     """
     metadata, status = resource["metadata"], resource.get("status") or {}
     if metadata.get("deletionTimestamp"):

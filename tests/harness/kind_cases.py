@@ -27,4 +27,4 @@ def case_targets(kind: Kind, spec: Any) -> list[Target]:
         reference = next(computation)
     except StopIteration as done:
         return [kind.target_for(name) for name in done.value]
-    raise AssertionError(f"cases name their parents directly, this one asks for {reference}")
+    raise AssertionError(f"test cases must name their parents directly, but this case references {reference}")

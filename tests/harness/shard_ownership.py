@@ -85,14 +85,14 @@ def violations(
     for entry, uid, shard_epoch in tagged_statements(journal):
         previous = latest.setdefault(uid, shard_epoch)
         if shard_epoch not in terms:
-            errors[entry.sequence] = f"{entry.text}: nobody has held {shard_epoch}"
+            errors[entry.sequence] = f"{entry.text}: no replica held {shard_epoch}"
         elif (late := entry.time / 1000 - terms[shard_epoch].end) > window:
             errors[entry.sequence] = (
-                f"{entry.text}: {late:.2f} s after {terms[shard_epoch].replica} has ceased to hold {shard_epoch}"
+                f"{entry.text}: {late:.2f} s after {terms[shard_epoch].replica} released {shard_epoch}"
             )
         elif shard_epoch[:2] != previous[:2] or shard_epoch < previous:
             errors[entry.sequence] = (
-                f"{entry.text}: sent by {shard_epoch}, after {previous} has worked on the same resource"
+                f"{entry.text}: sent by {shard_epoch}, after {previous} reconciled the same resource"
             )
         latest[uid] = max(previous, shard_epoch)
     return errors

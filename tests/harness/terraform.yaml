@@ -1,5 +1,5 @@
-# Terraform resources by address: the SQL that makes the object, and its attributes in the state. Attributes and the
-# values that stand for "not set" follow docs/resources of snowflakedb/terraform-provider-snowflake.
+# Terraform resources by address: the SQL that creates the object, and its attributes in the state. Attributes and the
+# values that mean "not set" follow docs/resources of snowflakedb/terraform-provider-snowflake.
 snowflake_database.main:
   sql: CREATE DATABASE "tf" COMMENT = 'default'
   values: {id: tf, name: tf, comment: default, is_transient: false, data_retention_time_in_days: 1, log_level: "OFF",

@@ -41,7 +41,7 @@ def processes(name: str) -> dict[str, ProcessId]:
 
 
 def wait_for_exit(ids: dict[str, ProcessId]) -> None:
-    wait_until(lambda: not any(process.alive for process in ids.values()), 20, f"{', '.join(ids)} to be gone")
+    wait_until(lambda: not any(process.alive for process in ids.values()), 20, f"{', '.join(ids)} to exit")
 
 
 @pytest.fixture
@@ -194,7 +194,7 @@ def test_killing_owner_removes_processes_and_state(owned: tuple[str, subprocess.
     assert set(ids) == {"supervisor", "etcd", "kube-apiserver", "kube-controller-manager"}
     owner.kill()
     wait_for_exit(ids)
-    wait_until(lambda: not InstanceState(name).directory.exists(), 20, "its state to be gone")
+    wait_until(lambda: not InstanceState(name).directory.exists(), 20, "the instance state to be removed")
 
 
 def test_killing_supervisor_stops_all_processes(owned: tuple[str, subprocess.Popen[str]]) -> None:

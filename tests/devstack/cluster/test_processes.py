@@ -69,9 +69,9 @@ def test_process_tied_to_parent_dies_with_it() -> None:
         assert parent.stdout
         child = ProcessId.from_pid(int(parent.stdout.readline()))
         # The parent-death signal is only known to be set once setpriv has executed the command.
-        wait_until(lambda: Path(f"/proc/{child.pid}/comm").read_text() == "sleep\n", 30, "the child to be itself")
+        wait_until(lambda: Path(f"/proc/{child.pid}/comm").read_text() == "sleep\n", 30, "the child to exec")
         parent.kill()
-    wait_until(lambda: not child.alive, 30, "the child to be gone")
+    wait_until(lambda: not child.alive, 30, "the child to exit")
 
 
 def test_until_returns_on_condition_or_times_out_with_description() -> None:

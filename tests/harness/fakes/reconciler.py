@@ -441,7 +441,7 @@ class ReconcilerEnv:
                 self.monotonic += IN_FLIGHT_SECONDS / 4
             else:
                 return
-        raise AssertionError("never done")
+        raise AssertionError("the reconcile does not converge")
 
     def delete(self) -> None:
         """Delete the resource as `kubectl delete` does."""

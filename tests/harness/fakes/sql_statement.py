@@ -91,7 +91,7 @@ class SqlStatementEnv:
                 self.monotonic += IN_FLIGHT_SECONDS / 3
             else:
                 return reconciler
-        raise AssertionError(f"it never settles: {self.condition()}")
+        raise AssertionError(f"the reconcile does not converge: {self.condition()}")
 
     def edit(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
         stored = self.kube.objects[PATH.plural, "n", "x"]

@@ -43,7 +43,7 @@ class EmulatorProcess(JournalReader):
                 stdout=log,
                 stderr=log,
             )
-        wait_until(ready.exists, START_SECONDS, "the endpoint to be ready", (folder / "endpoint.log").read_text)
+        wait_until(ready.exists, START_SECONDS, "the emulator to be ready", (folder / "endpoint.log").read_text)
         self.control = ControlClient.read(ready)
         self.host = self.control.host
         self.port = self.control.port

@@ -58,7 +58,7 @@ class EtcdClient:
     def _call(self, method: str, body: Mapping[str, object]) -> Any:
         response = self._http.request("POST", f"{self._url}/v3/kv/{method}", json=body)
         if response.status != HTTPStatus.OK:
-            raise RuntimeError(f"etcd refuses {method}: {response.data.decode()}")
+            raise RuntimeError(f"etcd rejected {method}: {response.data.decode()}")
         return response.json()
 
 

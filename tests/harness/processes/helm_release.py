@@ -114,7 +114,7 @@ class Release:
         """Apply the manifests as a server-side dry run and assert that no field is dropped or changed."""
         pairs = ((each, self.api().apply(each, dryRun="All", fieldManager="helm")) for each in manifests)
         dropped = [path for a, b in pairs for path in dropped_paths(a, b, f"{a['kind']}/{a['metadata']['name']}")]
-        assert not dropped, f"the API server drops or changes {dropped}"
+        assert not dropped, f"the API server dropped or changed {dropped}"
 
     def get(self, *arguments: str) -> Any:
         """Return the parsed JSON output of `kubectl get`."""

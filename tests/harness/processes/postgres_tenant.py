@@ -48,7 +48,7 @@ class PostgresTenant:
                 results.append(self.demo.sql(login, query))
             return bool(results)
 
-        wait_until(try_query, 120, f"an answer to {query}", lambda: self.demo.sql_error(login, query))
+        wait_until(try_query, 120, f"a response to {query}", lambda: self.demo.sql_error(login, query))
         return results[0]
 
     def insert_test_data(self, database: str) -> None:

@@ -135,7 +135,7 @@ class Tenant:
             wait_until(
                 lambda name=name: self.get(kind, name) is None,  # type: ignore[misc]
                 DEADLINE,
-                f"{kind} {name} to be gone",
+                f"{kind} {name} to be deleted",
                 self.describe,
             )
 

@@ -1,4 +1,4 @@
-# Each value, other than by default. Those that exclude some of these are OTHERS in test_values.py.
+# A non-default setting for every chart value. Values that conflict with these are in test_values.py.
 watchNamespaces: [default]
 secretNamespaces: [default, freehold]
 protectSecrets: false

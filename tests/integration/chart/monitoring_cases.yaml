@@ -1,5 +1,5 @@
-# Series in promtool's notation, a value a minute for three hours; of the namespace freehold unless they name another.
-# At their end an alert `fires` exactly once, or is `quiet`.
+# Series in promtool's notation: one value per minute for three hours. The default namespace is freehold.
+# At the end of the series, an alert either `fires` exactly once or is `quiet`.
 alerts:
   FreeholdResourcesNotReady:
     fires:

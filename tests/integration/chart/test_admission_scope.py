@@ -41,7 +41,7 @@ def strict(release: Release) -> Iterator[Release]:
     wait_until(lambda: called_webhook(create(release)), READY_SECONDS, "the API server to call the webhook")
     yield release
     release.install("strictAdmission=false")
-    wait_until(lambda: not called_webhook(create(release)), READY_SECONDS, "the API server to do without the webhook")
+    wait_until(lambda: not called_webhook(create(release)), READY_SECONDS, "the API server to skip the webhook")
     if release.api().get(DATABASE):
         release.api().delete(DATABASE)
 
@@ -92,7 +92,7 @@ def test_webhook_is_skipped_on_deletion(strict: Release) -> None:
     assert not called_webhook(patch(strict, {"metadata": {"finalizers": ["freehold.dev/claim"]}}))
     strict.api().delete(DATABASE)
     assert not called_webhook(patch(strict, {"metadata": {"finalizers": None}}))
-    wait_until(lambda: strict.api().get(DATABASE) is None, READY_SECONDS, "the Database to be gone")
+    wait_until(lambda: strict.api().get(DATABASE) is None, READY_SECONDS, "the Database to be deleted")
 
 
 @pytest.mark.parametrize("namespace", [NAMESPACE, "kube-system"])

@@ -232,7 +232,7 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
     team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} by hand")
     team.kubectl("patch", "secret/held", "--type=merge", "-p", '{"metadata": {"finalizers": null}}')
     wait_until(
-        lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "it to be told no more"
+        lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "the metric to be removed"
     )
 
 
@@ -272,7 +272,9 @@ def test_disabled_kind_is_not_watched(running: RunningRelease) -> None:
 def test_postgres_controller_reports_resource_metrics(running: RunningRelease) -> None:
     running.team.apply("PostgresCluster", "classless", api="postgres.freehold.dev/v1alpha1", spec={"class": "none"})
     wait_until(
-        lambda: running.metric_sum("postgres", "freehold_resources", ready="False") > 0, DEADLINE, "it to be counted"
+        lambda: running.metric_sum("postgres", "freehold_resources", ready="False") > 0,
+        DEADLINE,
+        "the metric to increase",
     )
 
 

@@ -147,7 +147,7 @@ def team(release: Release) -> Release:
             freehold_verbs(permissions(release, user, TEAM), "databases") >= verbs for user, verbs in minimum.items()
         )
 
-    wait_until(aggregated, AGGREGATION_TIMEOUT_SECONDS, "our rules to be part of the built-in roles")
+    wait_until(aggregated, AGGREGATION_TIMEOUT_SECONDS, "the rules to be aggregated into the built-in roles")
     return release
 
 

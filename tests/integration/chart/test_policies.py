@@ -117,7 +117,7 @@ def test_users_cannot_set_claim_labels_or_finalizers(release: Release, metadata:
 def test_foreground_deletion_of_claim_completes(release: Release) -> None:
     assert not try_create(release, ACCOUNT, claim(**PROTECTED_FIELDS))
     release.api(ADMINISTRATOR).delete(CLAIM, propagationPolicy="Foreground")
-    wait_until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be gone")
+    wait_until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be deleted")
 
 
 @pytest.mark.usefixtures("clean")

@@ -130,7 +130,10 @@ def test_overlapping_release_starts_only_after_first_stops(
             "give each release watchNamespaces of its own"
         )
         wait_until(
-            lambda: wider.unready_reason() == f"{message}\n", DEADLINE, "it to be not ready", wider.log.read_text
+            lambda: wider.unready_reason() == f"{message}\n",
+            DEADLINE,
+            "the controller to become unready",
+            wider.log.read_text,
         )
         assert f"this process can't work: {message}" in wider.log.read_text()
         wait_until(

@@ -38,7 +38,7 @@ def test_uninstall_removes_strict_admission(release: Release) -> None:
         wait_until(
             lambda: not denial_message(lambda: release.api().create(database("free"), dryRun="All")),
             30.0,
-            "resources to be taken without anybody being asked",
+            "resources to be admitted without the webhook",
         )
     finally:
         release.install()

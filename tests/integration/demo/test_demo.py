@@ -176,7 +176,7 @@ def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: Running
     path = api.path("v1", "Pod", "freehold-system", "odd")
     wait_until(lambda: "embedded null byte" in str(api.get(path)), 60, "the reason in the pod's status")
     api.delete(path)
-    wait_until(lambda: api.get(path) is None, 60, "the pod to be gone")
+    wait_until(lambda: api.get(path) is None, 60, "the pod to be deleted")
     assert before <= set(demo.processes())
 
 

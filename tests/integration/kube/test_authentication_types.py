@@ -31,7 +31,7 @@ VALID: dict[str, dict[str, Any]] = {
     "OAuth token of a user": KEY_PAIR | {"authenticationType": "OAuthToken"},
     "client credentials": CLIENT,
     "workload": WORKLOAD,
-    "workload by OIDC": WORKLOAD | {"workloadIdentity": {"provider": "OIDC"}},
+    "OIDC workload identity": WORKLOAD | {"workloadIdentity": {"provider": "OIDC"}},
     "proxy": KEY_PAIR | {"proxy": PROXY | {"credentialsRef": {"name": "snowflake", "key": "proxy"}}},
     "session": KEY_PAIR
     | {
@@ -46,20 +46,26 @@ INVALID = {
     "no credentials": ({"authenticationType": "KeyPair", "user": "U"}, "must have credentials: name the Secret"),
     "token without Secret": ({"authenticationType": "OAuthToken"}, "must have credentials"),
     "no user": ({"authenticationType": "KeyPair", "credentials": CREDENTIALS}, "must have user: write the login name"),
-    "passphrase of a password": (
+    "passphrase with password": (
         VALID["password"] | {"credentials": CREDENTIALS | {"passphraseKey": "p"}},
         "credentials.passphraseKey goes with authenticationType KeyPair only: remove it",
     ),
     "no client": ({"authenticationType": "OAuthClientCredentials"}, "must have oauth: write clientId"),
-    "client of a key": (KEY_PAIR | {"oauth": OAUTH}, "oauth goes with authenticationType OAuthClientCredentials only"),
-    "Secret of a client": (
+    "oauth with key pair": (
+        KEY_PAIR | {"oauth": OAUTH},
+        "oauth goes with authenticationType OAuthClientCredentials only",
+    ),
+    "credentials with client credentials": (
         CLIENT | {"credentials": CREDENTIALS},
         "credentials goes with authenticationType KeyPair or",
     ),
-    "Secret of a workload": (WORKLOAD | {"credentials": CREDENTIALS}, "credentials goes with"),
-    "user of a workload": (WORKLOAD | {"user": "U"}, "the user that Snowflake has for the token: remove user"),
-    "workload of a key": (KEY_PAIR | {"workloadIdentity": {}}, "workloadIdentity goes with authenticationType"),
-    "workload of a cloud": (
+    "credentials with workload identity": (WORKLOAD | {"credentials": CREDENTIALS}, "credentials goes with"),
+    "user with workload identity": (WORKLOAD | {"user": "U"}, "the user that Snowflake has for the token: remove user"),
+    "workloadIdentity with key pair": (
+        KEY_PAIR | {"workloadIdentity": {}},
+        "workloadIdentity goes with authenticationType",
+    ),
+    "cloud workload identity": (
         WORKLOAD | {"workloadIdentity": {"provider": "AWS"}},
         "workloadIdentity.provider OIDC only",
     ),
@@ -70,14 +76,14 @@ INVALID = {
         KEY_PAIR | {"proxy": PROXY | {"credentialsRef": {"name": "other", "key": "proxy"}}},
         "credentials.secretRef and proxy.credentialsRef must name the same Secret",
     ),
-    "two Secrets of a client": (
+    "two Secrets with client credentials": (
         CLIENT | {"proxy": PROXY | {"credentialsRef": {"name": "other", "key": "proxy"}}},
         "oauth.clientSecretRef and proxy.credentialsRef must name the same Secret",
     ),
-    "parameter of ours": (KEY_PAIR | {"sessionParameters": {"QUERY_TAG": "x"}}, "must not set ABORT_DETACHED_QUERY"),
-    "the same in small letters": (KEY_PAIR | {"sessionParameters": {"query_tag": "x"}}, "written in capital letters"),
+    "reserved parameter": (KEY_PAIR | {"sessionParameters": {"QUERY_TAG": "x"}}, "must not set ABORT_DETACHED_QUERY"),
+    "lowercase parameter": (KEY_PAIR | {"sessionParameters": {"query_tag": "x"}}, "written in capital letters"),
     "quotes in the tag": (KEY_PAIR | {"queryTag": 'a"b'}, "queryTag"),
-    "endless log-in": (KEY_PAIR | {"loginTimeoutSeconds": 3601}, "loginTimeoutSeconds"),
+    "unlimited login timeout": (KEY_PAIR | {"loginTimeoutSeconds": 3601}, "loginTimeoutSeconds"),
 }
 
 

@@ -81,36 +81,36 @@ FIRST = ("databases", 0)
 SECOND = ("databases", 1)
 
 INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
-    "another provisioner": (CLASS, ("provisioner",), "stackgres", "Unsupported value"),
-    "CloudNativePG without its block": (CLASS, ("cnpg",), REMOVE, "needs cnpg"),
-    "poolers that aren't set up": (CLASS, ("cnpg", "connectionPooler"), REMOVE, "needs cnpg.connectionPooler"),
-    "backups that go nowhere": (CLASS, ("cnpg", "backup"), {}, "needs cnpg.backup.volumeSnapshot or"),
-    "backups at no time": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is needed"),
+    "unknown provisioner": (CLASS, ("provisioner",), "stackgres", "Unsupported value"),
+    "missing cnpg block": (CLASS, ("cnpg",), REMOVE, "needs cnpg"),
+    "poolers without configuration": (CLASS, ("cnpg", "connectionPooler"), REMOVE, "needs cnpg.connectionPooler"),
+    "backups without destination": (CLASS, ("cnpg", "backup"), {}, "needs cnpg.backup.volumeSnapshot or"),
+    "backups without schedule": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is needed"),
     "a schedule with seconds": (CLASS, ("config", "backup", "schedule"), "0 0 2 * * *", "should match"),
-    "metrics of no pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "nothing to scrape"),
+    "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "nothing to scrape"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
-    "certificates of others": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
-    "no size": (CLASS, ("config", "storage"), "0", "storage must be more than 0"),
-    "a size that is none": (CLASS, ("config", "storage"), "50 Gi", "should match"),
+    "custom certificates": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
+    "zero storage": (CLASS, ("config", "storage"), "0", "storage must be more than 0"),
+    "invalid quantity": (CLASS, ("config", "storage"), "50 Gi", "should match"),
     "eleven instances": (CLASS, ("config", "instances"), 11, "less than or equal to 10"),
-    "a version with a patch": (CLUSTER, ("postgresVersion",), "17.6.1", "should match"),
+    "version with patch level": (CLUSTER, ("postgresVersion",), "17.6.1", "should match"),
     "an image without tag": (CLUSTER, ("postgresImage",), "postgres", "must be an image with a tag"),
     "a URL as image": (CLUSTER, ("postgresImage",), "https://r/postgres:17", "must be an image with a tag"),
-    "a blank in an image": (CLUSTER, ("postgresImage",), "post gres:17", "must be an image with a tag"),
-    "a digest alone": (CLUSTER, ("postgresImage",), "postgres@sha256:" + "a" * 64, "must be an image with a tag"),
+    "space in image": (CLUSTER, ("postgresImage",), "post gres:17", "must be an image with a tag"),
+    "digest without tag": (CLUSTER, ("postgresImage",), "postgres@sha256:" + "a" * 64, "must be an image with a tag"),
     "a bad digest": (CLUSTER, ("postgresImage",), "postgres:17@sha256:abc", "must be an image with a tag"),
     "tag latest": (CLUSTER, ("postgresImage",), "postgres:latest", "can't have the tag latest"),
-    "an image of another major": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "another major version"),
+    "image of another major version": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "another major version"),
     "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "set exactly one of"),
     "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "set exactly one of"),
-    "a copy as of then": (
+    "clone with recovery target": (
         CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "copied as it is"
     ),
-    "a snapshot taken further without a log": (
+    "snapshot recovery target without WAL archive": (
         CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), REMOVE, "needs volumeSnapshot.walArchive"
     ),
-    "a transaction in object storage": (
+    "transaction target with object storage": (
         CLUSTER,
         RESTORE,
         {"objectStorage": {"serverName": "old"}, "recoveryTarget": {"type": "xid", "value": "7"}},
@@ -121,25 +121,29 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "a time without zone": (
         CLUSTER, (*RESTORE, "recoveryTarget", "value"), "2026-09-30T02:15:00", "must be a time as in"
     ),
-    "a bad position in the log": (
+    "invalid LSN": (
         CLUSTER, (*RESTORE, "recoveryTarget"), {"type": "lsn", "value": "0x30"}, "must be a position in the log"
     ),
     "an empty class": (CLUSTER, ("class",), "", "at least 1"),
     "upgrades by two clusters": (CLUSTER, ("blueGreen",), {"enabled": True}, "NotSupported"),
     "no database": (DATABASE, ("databases",), [], "at least 1 items"),
     "eleven databases": (DATABASE, ("databases",), [{"name": f"d{n}"} for n in range(11)], "at most 10 items"),
-    "one database twice": (DATABASE, ("databases",), [{"name": "a"}, {"name": "a"}], "Duplicate value"),
-    "an underscore in a database": (DATABASE, (*FIRST, "name"), "kv_store", "should match"),
-    "a long database": (DATABASE, (*FIRST, "name"), "k" * 31, "Too long"),
-    "a role with a blank": (DATABASE, (*FIRST, "rwRoleName"), "my app", "should match"),
-    "ICU's locale elsewhere": (DATABASE, (*SECOND, "localeProvider"), "libc", "icuLocale needs localeProvider icu"),
-    "a built-in locale elsewhere": (DATABASE, (*SECOND, "builtinLocale"), "C", "needs localeProvider builtin"),
-    "extensions of a closed database": (DATABASE, (*FIRST, "allowConnections"), False, "take these out"),
-    "fewer connections than none": (DATABASE, (*FIRST, "connectionLimit"), -2, "greater than or equal to -1"),
+    "duplicate database": (DATABASE, ("databases",), [{"name": "a"}, {"name": "a"}], "Duplicate value"),
+    "underscore in database name": (DATABASE, (*FIRST, "name"), "kv_store", "should match"),
+    "database name too long": (DATABASE, (*FIRST, "name"), "k" * 31, "Too long"),
+    "space in role name": (DATABASE, (*FIRST, "rwRoleName"), "my app", "should match"),
+    "icuLocale without icu provider": (
+        DATABASE, (*SECOND, "localeProvider"), "libc", "icuLocale needs localeProvider icu"
+    ),
+    "builtinLocale without builtin provider": (
+        DATABASE, (*SECOND, "builtinLocale"), "C", "needs localeProvider builtin"
+    ),
+    "extensions without connections": (DATABASE, (*FIRST, "allowConnections"), False, "take these out"),
+    "connection limit below -1": (DATABASE, (*FIRST, "connectionLimit"), -2, "greater than or equal to -1"),
     "one Secret for two roles": (
         DATABASE, (*SECOND, "passwordConfig", "externalRWSecretRef", "name"), "a", "a Secret of its own"
     ),
-    "a reader's name without a reader": (DATABASE, (*SECOND, "roRoleName"), "reader", "needs readOnlyRole"),
+    "reader Secret without read-only role": (DATABASE, (*SECOND, "roRoleName"), "reader", "needs readOnlyRole"),
     "metrics of one database": (
         DATABASE,
         (*FIRST, "monitoring"),
@@ -149,30 +153,30 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
 }  # fmt: skip
 
 UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
-    "what clusters may override": (CLASS, ("config", "instances"), 2, "config can't be changed"),
-    "how clusters are run": (CLASS, ("cnpg", "primaryUpdateMethod"), "restart", ""),
-    "a setting of poolers": (CLASS, ("cnpg", "connectionPooler", "config"), {"max_client_conn": "500"}, ""),
+    "change class config": (CLASS, ("config", "instances"), 2, "config can't be changed"),
+    "change cnpg setting": (CLASS, ("cnpg", "primaryUpdateMethod"), "restart", ""),
+    "change pooler setting": (CLASS, ("cnpg", "connectionPooler", "config"), {"max_client_conn": "500"}, ""),
     "another class": (CLUSTER, ("class",), "other", "class can't be changed"),
     "more storage": (CLUSTER, ("storage",), "0.2Ti", ""),
     "less storage": (CLUSTER, ("storage",), "99Gi", "storage can't shrink"),
-    "storage taken out": (CLUSTER, ("storage",), REMOVE, "storage can't shrink"),
-    "a smaller volume for the log": (CLUSTER, ("walStorage",), "19Gi", "walStorage can't shrink"),
-    "no volume for the log": (CLUSTER, ("walStorage",), REMOVE, "walStorage can't shrink"),
+    "remove storage": (CLUSTER, ("storage",), REMOVE, "storage can't shrink"),
+    "smaller WAL volume": (CLUSTER, ("walStorage",), "19Gi", "walStorage can't shrink"),
+    "remove WAL volume": (CLUSTER, ("walStorage",), REMOVE, "walStorage can't shrink"),
     "a newer major version": (CLUSTER, ("postgresVersion",), "18", ""),
     "an older minor version": (CLUSTER, ("postgresVersion",), "17.1", ""),
     "an older major version": (CLUSTER, ("postgresVersion",), "16", "can't go back"),
-    "no version": (CLUSTER, ("postgresVersion",), REMOVE, "can't be taken out again"),
+    "remove version": (CLUSTER, ("postgresVersion",), REMOVE, "can't be taken out again"),
     "another source": (
         CLUSTER, (*RESTORE, "volumeSnapshot", "storage"), "other", "bootstrapFrom can't be changed"
     ),
     "no source": (CLUSTER, RESTORE, REMOVE, "bootstrapFrom can't be added or removed"),
     "no password": (CLUSTER, ("passwordConfig",), REMOVE, "passwordConfig can't be added or removed"),
-    "what becomes of it in the end": (CLUSTER, ("clusterDeletionPolicy",), "Delete", ""),
+    "change deletion policy": (CLUSTER, ("clusterDeletionPolicy",), "Delete", ""),
     "another cluster": (DATABASE, ("clusterRef", "name"), "other", "clusterRef can't be changed"),
-    "an encoding later": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding can't be added or removed"),
+    "add encoding": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding can't be added or removed"),
     "another locale": (DATABASE, (*SECOND, "icuLocale"), "en", "icuLocale can't be changed"),
-    "one more extension": (DATABASE, (*FIRST, "extensions"), ["pgcrypto", "pg_trgm"], ""),
-    "one database less": (DATABASE, ("databases",), [SPECS[DATABASE]["databases"][1]], ""),
+    "add extension": (DATABASE, (*FIRST, "extensions"), ["pgcrypto", "pg_trgm"], ""),
+    "remove database": (DATABASE, ("databases",), [SPECS[DATABASE]["databases"][1]], ""),
 }  # fmt: skip
 
 NAMES = {"orders": True, "o" * 50: True, "o" * 51: False, "1db": False, "a.b": False, "a-": False}

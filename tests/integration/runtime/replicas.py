@@ -101,7 +101,7 @@ class ReplicaGroup:
     def catch_up(self) -> None:
         """Wait until the history is newer than the current time. The watch may be lagging or in backoff."""
         now = time.time()
-        self.until(lambda: self.history[-1][0] > now, "the watch to go on")
+        self.until(lambda: self.history[-1][0] > now, "the watch to catch up")
 
     def shard_count(self, replica: ReplicaProcess) -> int:
         """Return the number of shards assigned to a replica."""

@@ -93,14 +93,14 @@ class ShardingScenario:
 
     def outcome(self, name: str) -> str | None:
         """Wait until the role's first ALTER finishes and return its outcome."""
-        self.group.until(lambda: self.statements("ALTER", name)[0].outcome, "the statement to end")
+        self.group.until(lambda: self.statements("ALTER", name)[0].outcome, "the statement to complete")
         return self.statements("ALTER", name)[0].outcome
 
     def resume(self, replica: ReplicaProcess, frozen_at: float) -> None:
         """Resume a frozen replica after it has lost its shards and `FREEZE_SECONDS` have passed."""
         self.group.until(
             lambda: not self.group.shard_count(replica) and time.monotonic() > frozen_at + FREEZE_SECONDS,
-            "the freeze's end",
+            "the process to resume",
         )
         self.group.restore()
 
@@ -170,9 +170,13 @@ def test_replica_responds_to_rate_demand_before_lease_renewal(tenant: Tenant, tm
     replica.launch()
     try:
         replica.wait_ready()
-        wait_until(lambda: f"freehold_partitions {SHARD_COUNT}" in replica.metrics(), DEADLINE, "it to hold all")
+        wait_until(
+            lambda: f"freehold_partitions {SHARD_COUNT}" in replica.metrics(),
+            DEADLINE,
+            "the replica to hold all shards",
+        )
         control_plane.api.create(lease)
-        wait_until(has_responded, DEADLINE, "its answer")
+        wait_until(has_responded, DEADLINE, "the replica's response")
     finally:
         replica.stop()
         control_plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
@@ -201,13 +205,13 @@ def test_replica_frozen_at_fence_sends_only_statement_that_already_passed(
     scenario.apply_and_wait(side, "first")
     (folder / side).touch()
     scenario.apply(side, "stale")
-    scenario.group.until(lambda: not (folder / side).exists(), "a member to come to the hook")
+    scenario.group.until(lambda: not (folder / side).exists(), "a replica to reach the hook")
     (replica,), frozen_at = (
         (each for each in scenario.group.replicas if (folder / f"frozen-{each.pid}").exists()),
         time.monotonic(),
     )
     (folder / f"frozen-{replica.pid}").unlink()
-    scenario.apply_and_wait(side, "by the other")
+    scenario.apply_and_wait(side, "the statement of the other replica")
     scenario.resume(replica, frozen_at)
     scenario.apply_and_wait(side, "last")
     # Cancellation would often stop the statement too, so check that the fence stopped it.
@@ -231,7 +235,7 @@ def test_replica_frozen_during_reconcile_does_not_continue_it(scenario: Sharding
 
 def test_replica_disconnected_from_api_server_aborts_statement_and_stops(scenario: ShardingScenario) -> None:
     scenario.hang("cut").disconnected = True
-    scenario.apply_and_wait("cut", "by the other")
+    scenario.apply_and_wait("cut", "the statement of the other replica")
     assert scenario.outcome("cut") == ABORTED
     scenario.group.restore()
     assert not scenario.violations()
@@ -246,7 +250,7 @@ def test_replicas_survive_api_server_restart_and_miss_no_change(
     processes = [each.pid for each in replicas]
     control_plane.stop_apiserver()
     scenario.group.until(
-        lambda: all("freehold_partitions 0" in each.metrics() for each in replicas), "all to stop working"
+        lambda: all("freehold_partitions 0" in each.metrics() for each in replicas), "all replicas to stop reconciling"
     )
     for each in replicas:
         each.disconnected = True
@@ -281,8 +285,8 @@ def test_terminated_replica_aborts_and_releases_shards_and_clock_jump_exits(scen
     (second,) = set(scenario.group.replicas) - {first}
     assert first.stop() == 0
     assert scenario.outcome("ended") == ABORTED
-    scenario.apply_and_wait("ended", "by the other")
+    scenario.apply_and_wait("ended", "the statement of the other replica")
     assert not scenario.violations()
     second.send_signal(signal.SIGUSR1)
-    scenario.group.until(lambda: second.exit_code is not None, "it to end")
+    scenario.group.until(lambda: second.exit_code is not None, "the process to exit")
     assert "the clock has jumped by 60 s" in second.log.read_text()

@@ -85,11 +85,11 @@ ERROR_RESPONSES = {
         CredentialsRefused,
         "status 400; correct",
     ),
-    "not there": (http_response("404 Not Found", b"404"), CredentialsRefused, "status 404; correct spec.oauth"),
+    "not found": (http_response("404 Not Found", b"404"), CredentialsRefused, "status 404; correct spec.oauth"),
     "no token": (http_response("200 OK", b"{}"), CredentialsRefused, "no access_token in the answer"),
     "no JSON": (http_response("200 OK", b"<html>"), CredentialsRefused, "no access_token in the answer"),
     "busy": (http_response("503 Service Unavailable", b"busy"), LoginFailed, "status 503"),
-    "too often": (http_response("429 Too Many Requests"), LoginFailed, "status 429"),
+    "rate limited": (http_response("429 Too Many Requests"), LoginFailed, "status 429"),
     "cut": (b"HTTP/1.1", Unreachable, "no answer from the token endpoint"),
 }
 

@@ -71,5 +71,5 @@ def assert_no_leaks(outputs: Mapping[str, bytes], planted: Mapping[str, str]) ->
             for destination, text in outputs.items():
                 position = text.find(form)
                 assert position < 0, (
-                    f"{description} is in {destination}: {text[max(0, position - 300) : position + 100]!r}"
+                    f"{description} leaked into {destination}: {text[max(0, position - 300) : position + 100]!r}"
                 )

@@ -21,4 +21,4 @@ def test_provider_metrics_exist_until_provider_is_deleted(env: TelemetryEnvironm
     assert 'freehold_resources{kind="ProviderConfig",ready="True",reason="Available"}' in metrics
     tenant.delete("providerconfig", "second")
     tenant.wait_deleted("providerconfig", "second")
-    wait_until(lambda: name not in account.metrics(), DEADLINE, "nothing to be told of it any more", account.metrics)
+    wait_until(lambda: name not in account.metrics(), DEADLINE, "the resource's metrics to be removed", account.metrics)

@@ -196,8 +196,8 @@ def test_secret_value_appears_in_no_output(
     assert "denied the request" in denial
     user_output += denial
     planted = dict.fromkeys((secret, rotated), f"{kind.name}'s {input_.name}")
-    planted[PASSWORD] = "what the plan logs in with"
-    assert_no_leaks(dict(collect_outputs(env)) | {"what people are answered": user_output.encode()}, planted)
+    planted[PASSWORD] = "the login secret of plan"
+    assert_no_leaks(dict(collect_outputs(env)) | {"kubectl output": user_output.encode()}, planted)
 
 
 @each_validated_input
@@ -208,7 +208,7 @@ def test_invalid_secret_value_appears_in_no_output(env: TelemetryEnvironment, ki
     (message,) = tenant.wait_for_reason(kind.name, name, "DependencyNotReady", "ReferencesResolved")
     assert f"Secret {name}, key password" in message
     assert not tenant.emulator.statements(f"^CREATE {kind.object_type}", since=before)
-    outputs = dict(collect_outputs(env)) | {"what people are answered": user_output.encode()}
+    outputs = dict(collect_outputs(env)) | {"kubectl output": user_output.encode()}
     assert_no_leaks(outputs, {secret: f"{kind.name}'s {input_.name}"})
 
 
@@ -268,6 +268,4 @@ def test_sql_body_quoted_by_snowflake_appears_in_no_output(env: TelemetryEnviron
     (message,) = tenant.wait_for_reason(kind, "quoted", "TerminalError")
     tenant.emulator.clear_faults()
     assert "001003" in message
-    assert_no_leaks(
-        dict(collect_outputs(env)) | {"what people are answered": user_output.encode()}, {secret: f"{kind}'s body"}
-    )
+    assert_no_leaks(dict(collect_outputs(env)) | {"kubectl output": user_output.encode()}, {secret: f"{kind}'s body"})

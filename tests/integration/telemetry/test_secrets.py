@@ -125,7 +125,7 @@ def fail_login(env: TelemetryEnvironment, login: FailingLogin) -> str:
         ready = tenant.conditions("providerconfig", login.name).get("Ready", {})
         return ready.get("message", "") if ready.get("status") == "False" else ""
 
-    wait_until(lambda: bool(failure_message()), DEADLINE, f"the end of log-in {login.name}", tenant.describe)
+    wait_until(lambda: bool(failure_message()), DEADLINE, f"login {login.name} to complete", tenant.describe)
     return failure_message()
 
 
@@ -138,9 +138,9 @@ def test_every_authentication_type_and_secret_reference_is_covered(env: Telemetr
 
 
 def test_credentials_appear_in_no_output(env: TelemetryEnvironment) -> None:
-    planted = {PASSWORD: "the password that works"}
+    planted = {PASSWORD: "the valid password"}
     for login in failing_logins(env):
-        planted |= dict.fromkeys(login.secrets, f"a secret of log-in {login.name}")
+        planted |= dict.fromkeys(login.secrets, f"a secret of login {login.name}")
         message = fail_login(env, login)
         assert ("***" in message) == bool(login.quoted), f"{login.name}: {message}"
     assert_no_leaks(dict(collect_outputs(env)), planted)

@@ -48,7 +48,7 @@ def test_resource_is_traced_from_admission_to_each_statement(env: TelemetryEnvir
         )
         return bool(admitted and parents and parents <= reconciles)
 
-    wait_until(arrived, DEADLINE, "the spans of admission, pass and statement", lambda: str([*spans(env.traces)]))
+    wait_until(arrived, DEADLINE, "the admission, reconcile and statement spans", lambda: str([*spans(env.traces)]))
     failed = find_spans("freehold-account", "CREATE", freehold_kind="Warehouse", freehold_result="syntax")
     assert {span_attributes(span)["db.response.status_code"] for span in failed} == {"001003"}
     assert {span.parent_span_id for span in failed} <= {

@@ -85,7 +85,7 @@ def test_reference_target_in_other_namespace_enqueues_referrer(
     message = f"Database {tenant.namespace}/db in spec.databaseRef isn't ready: ResourceAlreadyExists"
     other_tenant.wait_for_reason("schema", "s", "DependencyNotReady", "ReferencesResolved", containing=message)
     in_backoff = backoff_predicate(controllers["schema"], other_tenant.namespace, "Schema", "s")
-    wait_until(in_backoff, DEADLINE, "the schema to be left in peace", other_tenant.describe)
+    wait_until(in_backoff, DEADLINE, "the schema's reconciles to stop", other_tenant.describe)
     tenant.emulator.sql(f'GRANT CREATE SCHEMA, USAGE ON DATABASE "{name}" TO ROLE FREEHOLD')
     tenant.apply("Database", "db", spec={"name": name, "managementPolicies": {"adoptionPolicy": "adopt"}})
     wait_promptly(other_tenant, "schema", "s")
@@ -113,7 +113,7 @@ def test_reconcile_now_triggers_immediate_deep_observation(tenant: Tenant, name:
         database = tenant.get("database", "db") or {}
         return bool(database["status"].get("lastHandledReconcileNow") == "1")
 
-    wait_until(is_handled, EVENT_TIMEOUT_SECONDS, "the request to be answered", tenant.describe)
+    wait_until(is_handled, EVENT_TIMEOUT_SECONDS, "the reconcile request to be handled", tenant.describe)
     assert tenant.emulator.statements(f'^ALTER DATABASE "{name}" SET DATA_RETENTION_TIME_IN_DAYS', since=before)
 
 
@@ -141,7 +141,7 @@ def test_recreated_crd_is_noticed(tenant: Tenant, controllers: dict[str, Control
         return match is not None and float(match[1]) >= 6
 
     # Wait until the watch's backoff makes a retry within the timeout below unlikely.
-    wait_until(watch_in_backoff, 2 * DEADLINE, "the kind to be left in peace")
+    wait_until(watch_in_backoff, 2 * DEADLINE, "the kind's reconciles to stop")
     tenant.kubectl("apply", "--server-side", "-f", str(CRDS / "snowflake.freehold.dev_schemas.yaml"))
     tenant.control_plane.wait_for_crds()
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})

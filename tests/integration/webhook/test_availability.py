@@ -77,7 +77,7 @@ async def test_rolling_update_under_load_fails_no_admission(service: FakeService
     # Start the new replicas first. They get no requests while starting, and the load would slow them down.
     successors = [start_pod(account.deployment) for _ in service.pods]
     for new in successors:
-        await eventually(new.ready, "a new replica to have started")
+        await eventually(new.ready, "a new replica to start")
     running = [asyncio.create_task(traffic(number)) for number in range(CLIENTS)]
     for old, new in zip(tuple(service.pods), successors, strict=True):
         service.pods.append(new)

@@ -116,7 +116,7 @@ async def exhausted_namespace(account: VerifiedAccount) -> AsyncIterator[str]:
             return True
         return False
 
-    await eventually(is_enforced, "the quota to hold")
+    await eventually(is_enforced, "the quota to take effect")
     yield namespace
     account.deployment.instance.kubectl("delete", "resourcequota", "none", f"--namespace={namespace}")
 

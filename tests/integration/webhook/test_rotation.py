@@ -81,12 +81,10 @@ async def test_mounted_certificate_rotates_ten_times_without_failed_request(acco
         current, mismatched = deployment.issue(), deployment.issue()
         expired = deployment.issue(valid=(now - 2 * MINUTE, now - MINUTE))
         deployment.mount(current)
-        await eventually(
-            lambda: all_serve(replicas, deployment.authority, current), "the certificate before the bad ones"
-        )
+        await eventually(lambda: all_serve(replicas, deployment.authority, current), "the last valid certificate")
         for failures, bad in enumerate((CertificatePair(mismatched.certificate, current.key), expired), start=1):
             deployment.mount(bad)
-            await eventually(failures_predicate(replicas, failures), "complaints about a pair that is not to be used")
+            await eventually(failures_predicate(replicas, failures), "errors about the invalid key pair")
             assert await all_serve(replicas, deployment.authority, current)
         successor = LocalCA()
         deployment.register(*urls, trusted=[deployment.authority, successor])

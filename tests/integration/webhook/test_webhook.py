@@ -122,13 +122,13 @@ async def test_orphaned_claim_is_acquired_after_grace_period(account: VerifiedAc
 
 async def test_requests_are_served_while_draining_after_sigterm(deployment: WebhookDeployment) -> None:
     replica = deployment.start_replica("--drain=2")
-    await eventually(replica.ready, "the further replica to be ready")
+    await eventually(replica.ready, "the additional replica to be ready")
     replica.terminate()
 
     async def draining() -> bool:
         return await replica.probe("/readyz") == (503, "shutting down\n")
 
-    await eventually(draining, "the replica to be no longer ready")
+    await eventually(draining, "the replica to become unready")
     trust = ssl.create_default_context(cadata=deployment.authority.pair.certificate.decode())
     async with (
         aiohttp.ClientSession() as session,
@@ -150,10 +150,10 @@ async def test_ready_only_when_ca_bundle_verifies_certificate(
 
     running = asyncio.create_task(readiness.run(WebhookCertificate(unregistered.folder)))
     await eventually(
-        lambda: reports("there is no ValidatingWebhookConfiguration"), "a complaint about no configuration"
+        lambda: reports("there is no ValidatingWebhookConfiguration"), "an error about the missing configuration"
     )
     unregistered.register(url, trusted=[LocalCA()])
-    await eventually(lambda: reports("doesn't verify our certificate"), "a complaint about the bundle")
+    await eventually(lambda: reports("doesn't verify our certificate"), "an error about the CA bundle")
     unregistered.register(url)
     await eventually(lambda: reports("ready"), "readiness")
     running.cancel()

@@ -23,9 +23,11 @@ from tests.reliability.chaos.shard import ScenarioResult, ScenarioRunner
 
 
 def main(
-    shard: Annotated[str, typer.Option(help="Which of how many parts, as in 2/4.")] = "1/1",
-    lanes: Annotated[int, typer.Option(help="Controllers side by side.")] = 3,
-    only: Annotated[list[str] | None, typer.Option(help="Only the runs whose name begins so; may be repeated.")] = None,
+    shard: Annotated[str, typer.Option(help="The part of the runs to execute, for example 2/4.")] = "1/1",
+    lanes: Annotated[int, typer.Option(help="Number of controllers that run in parallel.")] = 3,
+    only: Annotated[
+        list[str] | None, typer.Option(help="Execute only the runs whose name has this prefix. May be repeated.")
+    ] = None,
 ) -> None:
     """Kill a controller before and after each of its requests, and check that its successor recovers."""
     end_on_sigterm()
@@ -51,7 +53,7 @@ def main(
             asyncio.run(run.run(lanes))
         except KeyboardInterrupt:
             completed = False
-            console.print("interrupted: what follows is what came of it until then")
+            console.print("interrupted; the results below are incomplete")
     Console(stderr=True, width=120).print(_build_table(run.results))  # the default of 80 columns truncates kind names
     typer.echo(json.dumps(_build_summary(run.results, time.monotonic() - started)))
     sys.exit(not completed or any(result.violations for result in run.results))
@@ -65,7 +67,7 @@ def run_name(scenario: CrashScenario, crash: CrashPoint | None) -> str:
 def _print_violation(run: str, violation: str) -> None:
     console.print(f"{run}\n{violation}", style="red", markup=False, soft_wrap=True)
     console.print(
-        f"to repeat it: python -m tests.reliability.chaos --only {shlex.quote(run)}", markup=False, soft_wrap=True
+        f"to reproduce: python -m tests.reliability.chaos --only {shlex.quote(run)}", markup=False, soft_wrap=True
     )
 
 
@@ -77,7 +79,7 @@ def _format_progress(results: Sequence[ScenarioResult]) -> str:
     runs, violations = sum(each.runs for each in results), sum(len(each.violations) for each in results)
     planned = sum(len(each.crashes) for each in results)
     recorded = sum(each.baseline is not None for each in results)
-    return f"{runs} of {planned} runs, {recorded} of {len(results)} stories recorded, {violations} violations"
+    return f"{runs} of {planned} runs, {recorded} of {len(results)} scenarios recorded, {violations} violations"
 
 
 def _build_table(results: Sequence[ScenarioResult]) -> Table:
@@ -86,7 +88,7 @@ def _build_table(results: Sequence[ScenarioResult]) -> Table:
         "kind",
         *(each.name for each in OPERATIONS),
         "violations",
-        title="runs with a death",
+        title="runs with a crash",
         box=None,
         pad_edge=False,
         padding=(0, 1, 0, 0),

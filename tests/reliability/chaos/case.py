@@ -82,7 +82,10 @@ class CrashCase:
             "spec": {**self.template.spec(self.parts, minimal=minimal), "providerRef": provider, **changes},
         }
         applied = await self.env.kube.apply(path, name, namespace, manifest, field_manager=_FIELD_MANAGER)
-        await until(lambda: (cached := self.get(resource)) and cached.generation == applied.generation, "the live copy")
+        await until(
+            lambda: (cached := self.get(resource)) and cached.generation == applied.generation,
+            "the cache to be updated",
+        )
 
     async def annotate(self, resource: str, name: str, value: str) -> None:
         annotations = {f"freehold.dev/{name}": value}

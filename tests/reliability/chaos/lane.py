@@ -62,7 +62,7 @@ class Lane:
 
     def provider_name(self, number: int, *, limited_role: bool) -> str:
         """Return the name of the ProviderConfig for a run number."""
-        return f"{self.name}-{'blind' if limited_role else 'seeing'}-{number % PROVIDERS_PER_ROLE}"
+        return f"{self.name}-{'limited' if limited_role else 'full'}-{number % PROVIDERS_PER_ROLE}"
 
     async def start(self, domain: Domain) -> None:
         """Start the controller of a domain, unless it is already running."""
@@ -105,7 +105,7 @@ class Lane:
         Raises:
             WaitTimeout: The controller did not become idle.
         """
-        await eventually(self._is_idle, TIMEOUT_SECONDS, "the process to have nothing more to do")
+        await eventually(self._is_idle, TIMEOUT_SECONDS, "the controller to be idle")
 
     async def _is_idle(self) -> bool:
         if not self.proxy.is_idle:

@@ -48,7 +48,7 @@ def _is_deleted(case: CrashCase) -> bool:
 
 async def _create(case: CrashCase, *, minimal: bool = False) -> None:
     await case.apply(minimal=minimal)
-    await until(lambda: _is_available(case), "the object to be made")
+    await until(lambda: _is_available(case), "the object to be created")
 
 
 async def _create_unmanaged(case: CrashCase) -> None:
@@ -67,7 +67,7 @@ async def _update(case: CrashCase) -> None:
 async def _change_immutable_field(case: CrashCase) -> None:
     await _create(case, minimal=True)
     await case.apply(minimal=True, **(sample_manifests.recreating_change(case.template.kind) or {}))
-    await until(lambda: _has_reason(case, "a", "ImmutableField"), "the change to be refused")
+    await until(lambda: _has_reason(case, "a", "ImmutableField"), "the change to be rejected")
 
 
 async def _confirm_force_new(case: CrashCase) -> None:
@@ -79,7 +79,7 @@ async def _prepare_transfer(case: CrashCase) -> None:
     await _create(case)
     await case.annotate("a", "hand-over-to", f"{case.lane.name}/{case.name('b')}")
     await case.apply("b")
-    await until(lambda: _has_reason(case, "b", "AwaitingHandOver"), "the heir to wait")
+    await until(lambda: _has_reason(case, "b", "AwaitingHandOver"), "the transfer target to report AwaitingHandOver")
 
 
 def _is_transferred(case: CrashCase) -> bool:
@@ -93,7 +93,7 @@ async def _create_with_force_destroy(case: CrashCase) -> None:
 
 OPERATIONS = (
     CrashOperation(
-        "log-in", CrashCase.apply, _is_available, cold_start=True, applies_to=lambda each: each is TEMPLATES[0]
+        "login", CrashCase.apply, _is_available, cold_start=True, applies_to=lambda each: each is TEMPLATES[0]
     ),
     CrashOperation("create", CrashCase.apply, _is_available),
     CrashOperation("adopt", _adopt, _is_available, _create_unmanaged, adopts=True),

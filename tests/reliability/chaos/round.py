@@ -59,7 +59,7 @@ class Round:
         await self._step_all(CrashRun.act)
         await lane.start(self._domain)
         await self._step_all(CrashRun.wait_for_crash)
-        await until(lambda: lane.proxy.is_idle, "the last requests to be answered")
+        await until(lambda: lane.proxy.is_idle, "the pending requests to complete")
 
     async def _recover(self) -> None:
         await self._lane.kill_and_expire_leases()
@@ -103,5 +103,5 @@ async def _record_errors(run: CrashRun, step: Awaitable[None]) -> None:
         await step
     except (WaitTimeout, ApiError, ControlApiError) as error:
         run.violations.append(
-            f"{error!r}; its resources say {[run.case.ready_condition(each) for each in run.case.existing()]}"
+            f"{error!r}; Ready conditions: {[run.case.ready_condition(each) for each in run.case.existing()]}"
         )

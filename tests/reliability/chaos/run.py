@@ -60,7 +60,7 @@ class CrashRun:
 
     async def wait_for_crash(self) -> None:
         """Wait until the process reaches the crash point or completes the operation."""
-        await until(lambda: self.log.crashed or self.scenario.operation.done(self.case), "the operation to be done")
+        await until(lambda: self.log.crashed or self.scenario.operation.done(self.case), "the operation to complete")
 
     async def interfere(self) -> None:
         """Make the variant's external changes while no controller is running."""
@@ -76,18 +76,18 @@ class CrashRun:
         if self.scenario.variant is ScenarioVariant.REPLACED:
             await until(
                 lambda: {case.ready_condition(each)[0] for each in case.existing()} <= FOREIGN_OBJECT_REASONS,
-                "word of the stranger",
+                "the foreign object to be reported",
             )
         else:
             await until(
-                lambda: self._is_absence_unproved() or self._matches_baseline(), "the end of an undisturbed run"
+                lambda: self._is_absence_unproved() or self._matches_baseline(), "the final state of the baseline run"
             )
             if not self._is_absence_unproved():
                 return
             await case.annotate("a", "abandon-on-delete", "true")
         for each in case.existing():
             await case.delete(each)
-        await until(lambda: not case.existing(), "the resources to go")
+        await until(lambda: not case.existing(), "the resources to be deleted")
 
     async def verify(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
         """Record the final state and collect violations.
@@ -126,16 +126,16 @@ class CrashRun:
         """Yield a violation for each change to another object."""
         for parts, rows in self._foreign_rows.items():
             if self.rows.get(parts) != rows:
-                yield f"a stranger's was touched: {'.'.join(parts)}"
+                yield f"a foreign object was modified: {'.'.join(parts)}"
         quoted_name = " " + ".".join(f'"{part}"' for part in self.case.parts)
-        yield from (f"not about our object: {each}" for each in sent if quoted_name not in each.text)
+        yield from (f"statement for another object: {each}" for each in sent if quoted_name not in each.text)
 
     def _baseline_differences(self, actual: Recording, baseline: Recording) -> Iterator[str]:
         """Yield a violation for each difference from the baseline run."""
         crash = self.log.crash
         # The number of status writes by a waiting transfer target depends on timing.
         if crash and crash.request.writes and not self.log.crashed and not crash.request.text.endswith("-b/status"):
-            yield f"an undisturbed run has the request {crash.request}, and this one doesn't"
+            yield f"the baseline run sent the request {crash.request}, but this run did not"
         if self.scenario.variant is ScenarioVariant.REPLACED:
             yield from _leftover_claims(actual.state)
             return
@@ -149,14 +149,14 @@ class CrashRun:
                 # Some effects of a statement are not visible in SHOW.
                 wrong = times != recorded if _NOT_REPEATABLE.match(text) else not times
             if wrong:
-                yield f"{text} [{outcome}]: {times} times, and {recorded} times in an undisturbed run"
+                yield f"{text} [{outcome}]: sent {times} times, but {recorded} times in the baseline run"
 
 
 def _leftover_claims(state: Mapping[str, Any]) -> Iterator[str]:
     """Yield a violation for each claim that has no resource or has an operation in flight."""
     for fqn, claim in state["claims"].items():
         if not state["resources"] or claim["unknown"] or claim["intent"] or claim["suspended"]:
-            yield f"left over: the claim to {fqn}, {claim}"
+            yield f"leftover claim for {fqn}, {claim}"
 
 
 def _format_diff(actual: Mapping[str, Any], expected: Mapping[str, Any]) -> str:

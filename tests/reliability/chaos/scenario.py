@@ -18,9 +18,9 @@ class ScenarioVariant(StrEnum):
 
     PLAIN = "plain"
     """The role sees all objects, and there are no external changes."""
-    REPLACED = "taken"
+    REPLACED = "replaced"
     """Another user replaces the object while no controller is running."""
-    LIMITED_ROLE = "blind"
+    LIMITED_ROLE = "limited-role"
     """The role cannot see all objects, so it cannot prove that an object is absent."""
 
 

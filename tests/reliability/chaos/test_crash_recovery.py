@@ -11,16 +11,16 @@ from tests.reliability.chaos.shard import ScenarioRunner
 _SCENARIOS = frozenset(
     {
         "Warehouse create plain",
-        "Warehouse create taken",
+        "Warehouse create replaced",
         "Schema update plain",
         "AccountRole delete plain",
-        "Warehouse delete taken",
-        "Warehouse delete blind",
+        "Warehouse delete replaced",
+        "Warehouse delete limited-role",
         "Warehouse force-new plain",
         "User create plain",
         "GrantPrivilegesToAccountRole update plain",
         "TagAssociation update plain",
-        "TagAssociation delete taken",
+        "TagAssociation delete replaced",
     }
 )
 

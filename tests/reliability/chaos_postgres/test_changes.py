@@ -53,7 +53,7 @@ def test_annotation_triggers_restart(team: PostgresTenant) -> None:
     started = query_primary(team, START_TIME_QUERY)
     team.kubectl("annotate", CLUSTER, "freehold.dev/restart=please")
     team.demo.wait_for(
-        lambda: query_primary(team, START_TIME_QUERY) != started, TIMEOUT_SECONDS, "the server to have restarted"
+        lambda: query_primary(team, START_TIME_QUERY) != started, TIMEOUT_SECONDS, "the server to restart"
     )
     team.wait_ready(CLUSTER)
 
@@ -71,7 +71,7 @@ def test_rotation_replaces_old_password(team: PostgresTenant) -> None:
     old = team.login("shop", "rw")
     team.kubectl("annotate", "postgresdatabase/shop", "freehold.dev/rotate-passwords=please")
     team.demo.wait_for(
-        lambda: WRONG_PASSWORD in team.demo.sql_error(old), TIMEOUT_SECONDS, "the old password to be refused"
+        lambda: WRONG_PASSWORD in team.demo.sql_error(old), TIMEOUT_SECONDS, "the old password to be rejected"
     )
     assert team.has_test_data("shop")
 

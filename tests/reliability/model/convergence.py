@@ -180,13 +180,13 @@ def assert_converges(env: ModelEnvironment, invariants: Invariants) -> None:
         if stable_rounds > 1:
             break
         env.advance_time(100)
-    assert stable_rounds > 1, f"it never comes to rest: {before} and {after}"
+    assert stable_rounds > 1, f"the state does not converge: {before} and {after}"
     for each in env.users.resources:
         _verify_resource(env, invariants, each)
 
 
 def _stable_state(env: ModelEnvironment) -> dict[str, dict[Any, Any]]:
-    """Return the state that must become stable. It excludes create attempts, which a forbidden CREATE keeps counting."""
+    """Return the state that must become stable. It excludes create attempts, which a forbidden CREATE repeats."""
     versions = {key: body["metadata"]["resourceVersion"] for key, body in env.kube.objects.items()}
     claims = {("claims", "", each.name): _without_create_attempt(each.spec) for each in env.users.claims}
     refs = [ref for each in env.users.resources if (ref := env.users.managed_object(each))]
@@ -200,7 +200,7 @@ def _without_create_attempt(spec: Mapping[str, Any]) -> dict[str, Any]:
 def _verify_resource(env: ModelEnvironment, invariants: Invariants, resource: Object) -> None:
     state = _final_state(env, invariants, resource)
     ready = _ready_condition(resource)
-    assert ready is not None, f"nothing is told of {resource.key}"
+    assert ready is not None, f"{resource.key} has no Ready condition"
     paused = common_spec(resource).paused
     assert paused or ready.observed_generation == resource.generation, f"{resource.key} is not up to date: {ready}"
     if ready.status == "True":
@@ -209,7 +209,7 @@ def _verify_resource(env: ModelEnvironment, invariants: Invariants, resource: Ob
     else:
         is_justified = REASON_CHECKS.get(Reason(ready.reason))
         assert is_justified is not None, f"{resource.key} ends as {ready}"
-        assert is_justified(state), f"{resource.key} says {ready}, but that isn't so: {state}"
+        assert is_justified(state), f"{resource.key} wrongly reports {ready}: {state}"
 
 
 def _final_state(env: ModelEnvironment, invariants: Invariants, resource: Object) -> FinalState:
@@ -248,18 +248,18 @@ def _is_ready(resource: Object) -> bool:
 
 def _ready_violations(state: FinalState) -> Iterator[str]:
     if state.object_ is None:
-        yield "there is no such object"
+        yield "the object does not exist"
     if state.resource.deleting:
-        yield "it is being deleted"
+        yield "the resource is being deleted"
     if common_spec(state.resource).management_policies.observe_only:
         return
     if not state.owns_object:
-        yield "nothing proves that its object is its own"
+        yield "the claim has no proof of ownership"
     if state.claim and state.claim.in_flight:
-        yield "something is under way"
+        yield "an operation is pending"
     drifted = any(each.type == "DriftDetected" and each.status == "True" for each in get_conditions(state.resource))
     if state.differences and not drifted:
         yield f"{state.differences} differ"
     instance = state.object_
     if instance and state.commented and instance.comment in OUR_COMMENTS and "comment" not in state.resource.spec:
-        yield "its comment was sent, and left behind"
+        yield "a removed comment was not unset"

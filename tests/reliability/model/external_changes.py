@@ -19,20 +19,20 @@ EXTERNAL_CHANGES: Mapping[str, tuple[tuple[str, str], ...]] = {
     "replaces": (("DROP {type} {name}", ADMIN), ("CREATE {type} {name}{body} COMMENT = 'theirs'", ADMIN)),
     "replaces in our role": (("CREATE OR REPLACE {type} {name}{body} COMMENT = 'theirs'", OUR_ROLE),),
     "takes ownership": (("GRANT OWNERSHIP ON {type} {name} TO ROLE S REVOKE CURRENT GRANTS", ADMIN),),
-    "hides it from us": (
+    "hides the object": (
         ("GRANT OWNERSHIP ON {type} {name} TO ROLE S REVOKE CURRENT GRANTS", ADMIN),
         ("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE R", ADMIN),
     ),
-    "gives ownership back": (("GRANT OWNERSHIP ON {type} {name} TO ROLE R REVOKE CURRENT GRANTS", ADMIN),),
+    "returns ownership": (("GRANT OWNERSHIP ON {type} {name} TO ROLE R REVOKE CURRENT GRANTS", ADMIN),),
     "renames": (("ALTER {type} {name} RENAME TO {away}", ADMIN),),
     "renames back": (("ALTER {type} {away} RENAME TO {name}", ADMIN),),
-    "fills": (
+    "adds contents": (
         ("CREATE SCHEMA {inside}", ADMIN),
         ("CREATE TABLE {inside} (ID INT)", ADMIN),
         ("CREATE WAREHOUSE {own}", ADMIN),
         ("GRANT OWNERSHIP ON WAREHOUSE {own} TO ROLE {name}", ADMIN),
     ),
-    "empties": (
+    "drops contents": (
         ("DROP SCHEMA {inside}", ADMIN),
         ("DROP TABLE {inside}", ADMIN),
         ("GRANT OWNERSHIP ON WAREHOUSE {own} TO ROLE ACCOUNTADMIN", "{last}"),
@@ -41,10 +41,10 @@ EXTERNAL_CHANGES: Mapping[str, tuple[tuple[str, str], ...]] = {
     "adds a column": (('ALTER TABLE {name} ADD COLUMN "THEIRS" DATE', ADMIN),),
     "drops a column": (('ALTER TABLE {name} DROP COLUMN "NOTE"', ADMIN),),
     "widens a column": (('ALTER TABLE {name} ALTER COLUMN "NOTE" SET DATA TYPE VARCHAR(30)', ADMIN),),
-    "blinds us": (("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE R", ADMIN),),
-    "lets us see": (("GRANT RESOLVE ALL ON ACCOUNT TO ROLE R", ADMIN),),
-    "forbids us to create": (("REVOKE CREATE {type} ON ACCOUNT FROM ROLE R", ADMIN),),
-    "lets us create": (("GRANT CREATE {type} ON ACCOUNT TO ROLE R", ADMIN),),
+    "revokes RESOLVE ALL": (("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE R", ADMIN),),
+    "grants RESOLVE ALL": (("GRANT RESOLVE ALL ON ACCOUNT TO ROLE R", ADMIN),),
+    "revokes CREATE": (("REVOKE CREATE {type} ON ACCOUNT FROM ROLE R", ADMIN),),
+    "grants CREATE": (("GRANT CREATE {type} ON ACCOUNT TO ROLE R", ADMIN),),
 }
 """Pairs of statement and role, by name of the change. Statements that do not apply to the object's kind have no effect.
 """

@@ -13,17 +13,17 @@ from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 
 
 class FaultType(StrEnum):
-    """Type of a fault. A crash or timeout occurs before or after the request is executed, or the request arrives late."""
+    """A crash or timeout occurs before or after the request is executed, or the request arrives late."""
 
-    CRASH_BEFORE = "death before"
-    CRASH_AFTER = "death after"
-    CRASH_THEN_LATE = "death, and it arrives late"
-    TIMEOUT_BEFORE = "no answer, and it never arrives"
-    TIMEOUT_AFTER = "no answer after it"
-    TIMEOUT_THEN_LATE = "no answer, and it arrives late"
-    REJECTED = "refusal"
-    LOGIN_FAILED = "no log-in"
-    EXTERNAL_CHANGE = "stranger before"
+    CRASH_BEFORE = "crash before"
+    CRASH_AFTER = "crash after"
+    CRASH_THEN_LATE = "crash, late delivery"
+    TIMEOUT_BEFORE = "timeout before"
+    TIMEOUT_AFTER = "timeout after"
+    TIMEOUT_THEN_LATE = "timeout, late delivery"
+    REJECTED = "rejected"
+    LOGIN_FAILED = "login failure"
+    EXTERNAL_CHANGE = "external change"
 
 
 _CRASHES = frozenset({FaultType.CRASH_BEFORE, FaultType.CRASH_AFTER, FaultType.CRASH_THEN_LATE})
@@ -93,7 +93,7 @@ class FaultInjector(CrashPoint):
             case FaultType.REJECTED:
                 raise SnowflakeError("insufficient privileges", number=3001, sqlstate="42501")
             case FaultType.LOGIN_FAILED:
-                raise Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
+                raise Unreachable("login failure", error_class=ErrorClass.TRANSIENT)
         if self._active in _LATE and writes:
             return True
         if self._active is not None and self._active not in _AFTER:

@@ -94,9 +94,7 @@ class Invariants(ModelListener):
             fault_free: True if no request of the reconcile had a fault.
         """
         new = self._pending_creates(key) - self._pending_at_start
-        assert not (fault_free and new & self._failed_creates), (
-            f"{key} doesn't know what has come of a CREATE that was refused"
-        )
+        assert not (fault_free and new & self._failed_creates), f"{key} did not record the outcome of a rejected CREATE"
 
     def _pending_creates(self, key: Key) -> frozenset[str]:
         """Return the FQNs for which a resource has a create attempt with an unknown outcome."""
@@ -108,20 +106,26 @@ class Invariants(ModelListener):
 
     def on_statement(self, text: str) -> None:
         resource = self._current
-        assert resource is not None, f"nobody asked for {text}"
+        assert resource is not None, f"no resource requested {text}"
         reads, spec = text.startswith(READ_VERBS), common_spec(resource)
         if resource.deleting:
             ref = self._env.users.managed_object(resource)
             self._absent |= ref is None or find_object(self._env.account, ref) is None
-            assert get_annotation(resource, "abandon-on-delete") != "true", f"abandoned, and yet {text}"
-            assert reads or not self._env.users.is_crd_terminating(resource.kind), f"its kind goes, and yet {text}"
+            assert get_annotation(resource, "abandon-on-delete") != "true", (
+                f"the resource is abandoned, but sent {text}"
+            )
+            assert reads or not self._env.users.is_crd_terminating(resource.kind), (
+                f"the CRD is being deleted, but the resource sent {text}"
+            )
         else:
-            assert not spec.paused, f"paused, and yet {text}"
-        assert reads or not (spec.paused or spec.management_policies.observe_only), f"only to look, and yet {text}"
-        assert reads or not self._env.read_only, f"in mode ReadOnly {text}"
+            assert not spec.paused, f"the resource is paused, but sent {text}"
+        assert reads or not (spec.paused or spec.management_policies.observe_only), (
+            f"the resource is observe-only, but sent {text}"
+        )
+        assert reads or not self._env.read_only, f"the controller is in ReadOnly mode, but sent {text}"
 
     def on_write(self, write: WriteStatement) -> None:
-        assert not self._is_in_flight("DROP", write.ref), f"{write} before a lost DROP is over"
+        assert not self._is_in_flight("DROP", write.ref), f"{write} was sent while a DROP may be in flight"
         claim = self._get_claim(write.ref)
         assert claim is not None, f"no claim for {write}"
         assert holder_of(claim) == write.sender, f"{write} although {claim.holder} holds the claim"
@@ -131,32 +135,32 @@ class Invariants(ModelListener):
             self.commented[object_.created_on] = write.sender
         if write.verb == "CREATE":
             others = self._owned(write.sender) - {write.ref}
-            assert not others, f"{write}, and yet its resource owns {others}"
+            assert not others, f"{write} was sent, but the resource owns {others}"
             altering = write.text.startswith("CREATE OR ALTER")
             assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
-            assert altering or (claim.mark and claim.mark.since), f"{write} without a mark"
+            assert altering or (claim.mark and claim.mark.since), f"{write} was sent without a recorded create attempt"
             if not altering:
                 self._failed_creates.add(claim.identity.fqn)
                 return
         if object_ is not None:
-            assert object_.created_on == owned_created_on, f"{write} would hit what isn't proved to be ours"
+            assert object_.created_on == owned_created_on, f"{write} targets an object without proof of ownership"
         if write.verb == "DROP":
             intended = claim.intent and claim.intent.created_on
-            assert intended == owned_created_on, f"{write} without an intent"
+            assert intended == owned_created_on, f"{write} was sent without a recorded intent"
             self._check_drop(write)
         for column in re.findall(r'DROP COLUMN "(\w+)"', write.text):
             assert self._current is not None
-            assert column in self._current.spec.get("droppedColumns", ()), f"{write} was asked for by nobody"
+            assert column in self._current.spec.get("droppedColumns", ()), f"{write} was not requested"
 
     def _check_drop(self, write: WriteStatement) -> None:
         """Assert that a DROP removes no declared objects, and no other contents unless it is forced."""
         declared = declared_inside(self._env, write.ref)
-        assert not declared, f"{write} takes along what others have declared: {declared}"
+        assert not declared, f"{write} also drops objects of other resources: {declared}"
         assert self._current is not None
         forced = get_annotation(self._current, "force-destroy") == "true" and write.ref.kind != "AccountRole"
         # Objects created during the reconcile race with the DROP, which is unavoidable.
         lost = () if forced else self._content & list_contents(self._env.account, write.ref)
-        assert not lost, f"{write} takes along {lost}"
+        assert not lost, f"{write} also drops {lost}"
 
     def on_created(self, write: WriteStatement) -> None:
         object_ = find_object(self._env.account, write.ref)
@@ -176,9 +180,9 @@ class Invariants(ModelListener):
         creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
         if write.verb == "CREATE" and creates_object and write.ref not in self._retained:
             claim = self._get_claim(write.ref)
-            assert claim is not None, f"nobody would know of what a late {write} makes"
-            assert claim.mark, f"nobody would take what a late {write} makes for ours"
-            assert claim.mark.since or claim.evidence, f"nobody would take what a late {write} makes for ours"
+            assert claim is not None, f"no claim would record the object of a late {write}"
+            assert claim.mark, f"the object of a late {write} would not be recognized as owned"
+            assert claim.mark.since or claim.evidence, f"the object of a late {write} would not be recognized as owned"
 
     # --- Claims ---
 
@@ -195,12 +199,12 @@ class Invariants(ModelListener):
     def _check_holder_change(self, old: ClaimSpec, new: ClaimSpec) -> None:
         holder = self._env.users.get(holder_of(old))
         if holder is None or not old.may_own_object:
-            assert not new.may_own_object, f"{new.holder} has taken what is known of {old.holder}'s object"
+            assert not new.may_own_object, f"{new.holder} took over the ownership record of {old.holder}"
             return
         assert get_annotation(holder, "hand-over-to") == new.holder.namespaced_name, (
-            f"{old.holder} has lost its claim to {new.holder}"
+            f"{old.holder} lost its claim to {new.holder}"
         )
-        assert new.evidence == old.evidence, f"{new.holder} isn't told how its object came to be ours"
+        assert new.evidence == old.evidence, f"{new.holder} did not receive the proof of ownership"
 
     def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
         ownership, key = new.evidence, holder_of(new)
@@ -210,12 +214,14 @@ class Invariants(ModelListener):
         if ownership.how == "adopted":
             assert resource is not None
             may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
-            assert may_adopt, f"{key} has adopted what it was told to leave alone"
+            assert may_adopt, f"{key} adopted an object against its adoption policy"
             return
         pending_since = old is not None and old.mark is not None and old.mark.since
         owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
         by_attempt = bool(pending_since and ownership.created_on >= pending_since and owned)
-        assert self.creators.get(ownership.created_on) == key or by_attempt, f"{key} says that it made what it didn't"
+        assert self.creators.get(ownership.created_on) == key or by_attempt, (
+            f"{key} claims to have created an object that it did not create"
+        )
 
     def _check_release(self, old: ClaimSpec) -> None:
         key, ref = holder_of(old), claimed_object(old)
@@ -226,13 +232,15 @@ class Invariants(ModelListener):
             return
         self._retained.discard(ref)
         if old.mark and old.mark.since:
-            assert not self._is_in_flight("CREATE", ref), f"{key} has let go of what is about to be its own"
+            assert not self._is_in_flight("CREATE", ref), f"{key} released its claim while a CREATE is in flight"
         object_ = find_object(self._env.account, ref)
         # An external UNDROP after our observation is also an unavoidable race.
         if object_ and old.evidence and not self._absent:
-            assert object_.created_on != old.evidence.created_on, f"{key} has let go of what is its own"
+            assert object_.created_on != old.evidence.created_on, f"{key} released the claim for an object that it owns"
         if object_ and old.mark and old.mark.since and self.creators.get(object_.created_on) == key:
-            assert object_.owner != OUR_ROLE, f"{key} has let go of what its lost CREATE has made"
+            assert object_.owner != OUR_ROLE, (
+                f"{key} released the claim for an object that its timed-out CREATE created"
+            )
 
     # --- Resources ---
 
@@ -244,7 +252,7 @@ class Invariants(ModelListener):
         for each in self._env.users.claims:
             claim = ClaimSpec.model_validate(each.spec)
             assert holder_of(claim) != resource.key or not claim.may_own_object, (
-                f"{resource.key} went before {each.spec}"
+                f"{resource.key} was deleted before {each.spec}"
             )
 
     def _is_in_flight(self, verb: str, ref: ModelObjectName) -> bool:

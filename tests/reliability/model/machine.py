@@ -71,23 +71,23 @@ class ReconcilerMachine(RuleBasedStateMachine):
 
     @initialize(
         family=st.sampled_from(FAMILIES),
-        taken=st.sampled_from((None, None, *FOREIGN_CREATES)),
+        foreign_create=st.sampled_from((None, None, *FOREIGN_CREATES)),
         spec=specs,
         then=first_follow_ups,
     )
-    def begin(self, family: tuple[str, ...], taken: str | None, spec: dict[str, Any], then: FollowUp) -> None:
+    def begin(self, family: tuple[str, ...], foreign_create: str | None, spec: dict[str, Any], then: FollowUp) -> None:
         self.family = family
         for up in range(len(family) - 1, 0, -1):
             self.apply(up, "a", "W", {}, by_name=False, webhook=True, then=True)
-        if taken:
-            self.env.external_change(taken, self._object_name(0, "W"))
+        if foreign_create:
+            self.env.external_change(foreign_create, self._object_name(0, "W"))
         self.apply(0, "a", "W", spec, by_name=False, webhook=True, then=then)
 
     # --- User actions ---
 
     @rule(
         up=levels_up,
-        place=resource_ids,
+        resource_id=resource_ids,
         name=names,
         spec=specs,
         by_name=st.booleans(),
@@ -95,54 +95,66 @@ class ReconcilerMachine(RuleBasedStateMachine):
         then=follow_ups,
     )
     def apply(
-        self, up: int, place: str, name: str, spec: dict[str, Any], *, by_name: bool, webhook: bool, then: FollowUp
+        self,
+        up: int,
+        resource_id: str,
+        name: str,
+        spec: dict[str, Any],
+        *,
+        by_name: bool,
+        webhook: bool,
+        then: FollowUp,
     ) -> None:
         """Apply a whole manifest that identifies its parents by name or by reference."""
-        key = self._key(up, place)
+        key = self._key(up, resource_id)
         parents = self._parents(key.kind, by_name=by_name)
         self.env.users.apply(key, self._manifest(key.kind, {**spec, **parents, "name": name}), webhook=webhook)
         self._follow_up(key, then)
 
-    @rule(up=levels_up, place=resource_ids, field=fields, webhook=st.booleans(), then=follow_ups)
-    def edit(self, up: int, place: str, field: tuple[str, Any], webhook: bool, then: FollowUp) -> None:
+    @rule(up=levels_up, resource_id=resource_ids, field=fields, webhook=st.booleans(), then=follow_ups)
+    def edit(self, up: int, resource_id: str, field: tuple[str, Any], webhook: bool, then: FollowUp) -> None:
         """Edit one field."""
-        key = self._key(up, place)
+        key = self._key(up, resource_id)
         if resource := self.env.users.get(key):
             spec = {**resource.spec, **resource.spec.get("managementPolicies", {}), field[0]: field[1]}
             self.env.users.apply(key, self._manifest(key.kind, spec), webhook=webhook)
         self._follow_up(key, then)
 
-    @rule(up=levels_up, place=resource_ids, annotation=annotation_changes, then=follow_ups)
-    def annotate(self, up: int, place: str, annotation: tuple[str, str | None], then: FollowUp) -> None:
-        key, (name, value) = self._key(up, place), annotation
+    @rule(up=levels_up, resource_id=resource_ids, annotation=annotation_changes, then=follow_ups)
+    def annotate(self, up: int, resource_id: str, annotation: tuple[str, str | None], then: FollowUp) -> None:
+        key, (name, value) = self._key(up, resource_id), annotation
         if value == CURRENT_SPEC_HASH:
             self.env.users.confirm_force_new(key)
         else:
             self.env.users.annotate(key, name, value)
         self._follow_up(key, then)
 
-    @rule(up=levels_up, place=resource_ids, forced=st.booleans(), then=follow_ups)
-    def delete(self, up: int, place: str, forced: bool, then: FollowUp) -> None:
-        key = self._key(up, place)
+    @rule(up=levels_up, resource_id=resource_ids, forced=st.booleans(), then=follow_ups)
+    def delete(self, up: int, resource_id: str, forced: bool, then: FollowUp) -> None:
+        key = self._key(up, resource_id)
         if forced:
             self.env.users.annotate(key, "force-destroy", "true")
         self.env.users.delete(key)
         self._follow_up(key, then)
 
     @rule(
-        up=levels_up, at=race_windows, deed=replacements, going=st.booleans(), comment=st.sampled_from(("a", "b", "c"))
+        up=levels_up,
+        at=race_windows,
+        change=replacements,
+        deleting=st.booleans(),
+        comment=st.sampled_from(("a", "b", "c")),
     )
-    def interrupt(self, up: int, at: int, deed: str, going: bool, comment: str) -> None:
+    def interrupt(self, up: int, at: int, change: str, deleting: bool, comment: str) -> None:
         """Make an external change while the controller drops or alters the object."""
-        then = ((at, FaultType.EXTERNAL_CHANGE.value, deed),)
-        if going:
+        then = ((at, FaultType.EXTERNAL_CHANGE.value, change),)
+        if deleting:
             self.delete(up, "a", forced=True, then=then)
         else:
             self.edit(up, "a", ("comment", comment), webhook=False, then=then)
 
     @rule(up=st.sampled_from((1, 1, 2)), then=follow_ups)
     def move(self, up: int, then: FollowUp) -> None:
-        """Abandon a parent and declare a different one under the same resource name, which redirects references to it."""
+        """Abandon a parent and declare another under the same resource name, which redirects references."""
         key = self._key(up, "a")
         self.env.users.annotate(key, "abandon-on-delete", "true")
         self.env.users.delete(key)
@@ -151,14 +163,14 @@ class ReconcilerMachine(RuleBasedStateMachine):
         self._follow_up(self._key(0, "a"), then)
 
     @rule(up=levels_up, at=race_windows, comment=st.sampled_from(("a", "b")))
-    def forget(self, up: int, at: int, comment: str) -> None:
+    def remove_field_after_crash(self, up: int, at: int, comment: str) -> None:
         """Crash after setting a field, and remove the field from the spec before the next reconcile."""
         self.edit(up, "a", ("comment", comment), webhook=False, then=((at, FaultType.CRASH_AFTER.value, "alters"),))
         self.edit(up, "a", ("comment", None), webhook=False, then=True)
 
     @precondition(lambda self: "Table" in self.family)
     @rule(first=st.sampled_from(COLUMNS[1:]), second=st.sampled_from(COLUMNS), then=follow_ups)
-    def evolve(self, first: list[dict[str, str]], second: list[dict[str, str]], then: FollowUp) -> None:
+    def change_columns(self, first: list[dict[str, str]], second: list[dict[str, str]], then: FollowUp) -> None:
         """Add a column to the table, then widen it, rename it or omit it from the manifest."""
         self.edit(0, "a", ("columns", first), webhook=False, then=True)
         self.edit(0, "a", ("columns", second), webhook=False, then=then)
@@ -168,25 +180,25 @@ class ReconcilerMachine(RuleBasedStateMachine):
         namespace=st.sampled_from(("n", "m")),
         deletion=deletions,
         abandon=rarely,
-        kind_goes=rarely,
+        crd_deleting=rarely,
     )
-    def configure(self, up: int, namespace: str, deletion: dict[str, Any], abandon: bool, kind_goes: bool) -> None:
+    def configure(self, up: int, namespace: str, deletion: dict[str, Any], abandon: bool, crd_deleting: bool) -> None:
         """Change a ProviderConfig's deletion settings, and delete or apply a CustomResourceDefinition."""
         self.env.users.configure_provider(namespace, deletion, abandon=abandon)
-        self.env.users.apply_crd(self._kind(up), deleting=kind_goes)
+        self.env.users.apply_crd(self._kind(up), deleting=crd_deleting)
 
     # --- External changes ---
 
-    @rule(up=levels_up, place=resource_ids, name=names, deed=external_changes, then=follow_ups)
-    def stranger(self, up: int, place: str, name: str, deed: str, then: FollowUp) -> None:
-        self.env.external_change(deed, self._object_name(up, name))
-        self._follow_up(self._key(up, place), then)
+    @rule(up=levels_up, resource_id=resource_ids, name=names, change=external_changes, then=follow_ups)
+    def change_externally(self, up: int, resource_id: str, name: str, change: str, then: FollowUp) -> None:
+        self.env.external_change(change, self._object_name(up, name))
+        self._follow_up(self._key(up, resource_id), then)
 
     # --- Controller activity ---
 
-    @rule(up=levels_up, place=resource_ids, then=fault_lists)
-    def reconcile(self, up: int, place: str, then: FollowUp) -> None:
-        self._follow_up(self._key(up, place), then)
+    @rule(up=levels_up, resource_id=resource_ids, then=fault_lists)
+    def reconcile(self, up: int, resource_id: str, then: FollowUp) -> None:
+        self._follow_up(self._key(up, resource_id), then)
 
     @rule()
     def reconcile_all(self) -> None:
@@ -196,9 +208,9 @@ class ReconcilerMachine(RuleBasedStateMachine):
     def background_event(self, event: str | int, read_only: bool) -> None:
         if isinstance(event, int):
             self.env.advance_time(event)
-        elif event == "arrive":
+        elif event == "deliver":
             self.env.deliver_delayed()
-        elif event == "sweep":
+        elif event == "collect claims":
             self.env.collect_claims()
         else:
             self.env.read_only = read_only
@@ -209,8 +221,8 @@ class ReconcilerMachine(RuleBasedStateMachine):
     def _kind(self, up: int) -> str:
         return self.family[max(len(self.family) - 1 - up, 0)]
 
-    def _key(self, up: int, place: str) -> Key:
-        return Key(self._kind(up), *RESOURCE_NAMES[place])
+    def _key(self, up: int, resource_id: str) -> Key:
+        return Key(self._kind(up), *RESOURCE_NAMES[resource_id])
 
     def _object_name(self, up: int, name: str) -> ModelObjectName:
         kind = self._kind(up)

@@ -69,23 +69,19 @@ def _drop_undeclared_columns(spec: Any, live: Mapping[str, Any], tracked: Collec
 
 
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
-    "a refused CREATE stays unknown": lambda: patch.object(ClaimHandle, "record_failed_attempt", _skip_step),
-    "no look right before an ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _skip_step),
-    "no look right before a DROP": lambda: patch.object(ExternalClient, "is_same_instance", lambda *_: True),
-    "no mark before a CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _skip_pending_attempt),
-    "no intent before a DROP": lambda: patch.object(ClaimHandle, "record_intent", _skip_step),
-    "no wait for what may be under way": lambda: patch.object(InFlightStatements, "is_in_flight", lambda *_: False),
-    "whatever has the name is a lost CREATE's": lambda: patch.object(
-        decide, "matches_pending_create", _ignore_creation_time
-    ),
-    "what isn't seen is gone": lambda: patch.object(delete, "decide_deletion", _assume_absent),
-    "no wait for what is declared inside": lambda: patch.object(delete, "check_children", _no_blocker),
-    "no look for what else is inside": lambda: patch.object(preflight, "check_contents", _skip_step),
-    "another identity is as good": lambda: patch.object(claims, "find_stale_claims", _ignore_pinned_claims),
-    "columns that nobody gave up are dropped": lambda: patch.object(
-        _column_diff, "_diff_undeclared", _drop_undeclared_columns
-    ),
-    "what was sent isn't remembered": lambda: patch.object(ManagedStatusWriter, "track_fields", _skip_step),
+    "rejected CREATE is not recorded": lambda: patch.object(ClaimHandle, "record_failed_attempt", _skip_step),
+    "no instance check before ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _skip_step),
+    "no instance check before DROP": lambda: patch.object(ExternalClient, "is_same_instance", lambda *_: True),
+    "no attempt recorded before CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _skip_pending_attempt),
+    "no intent recorded before DROP": lambda: patch.object(ClaimHandle, "record_intent", _skip_step),
+    "in-flight statements are ignored": lambda: patch.object(InFlightStatements, "is_in_flight", lambda *_: False),
+    "creation time is ignored": lambda: patch.object(decide, "matches_pending_create", _ignore_creation_time),
+    "invisible counts as absent": lambda: patch.object(delete, "decide_deletion", _assume_absent),
+    "child resources are ignored": lambda: patch.object(delete, "check_children", _no_blocker),
+    "unmanaged contents are ignored": lambda: patch.object(preflight, "check_contents", _skip_step),
+    "identity change is allowed": lambda: patch.object(claims, "find_stale_claims", _ignore_pinned_claims),
+    "undeclared columns are dropped": lambda: patch.object(_column_diff, "_diff_undeclared", _drop_undeclared_columns),
+    "sent fields are not tracked": lambda: patch.object(ManagedStatusWriter, "track_fields", _skip_step),
 }
 """Patches by description of the injected bug."""
 
@@ -100,7 +96,7 @@ def find_violation(mutant: str) -> str | None:
     return None
 
 
-def main(chosen: Annotated[list[str] | None, typer.Argument(help="Which ones; by default, all.")] = None) -> None:
+def main(chosen: Annotated[list[str] | None, typer.Argument(help="Mutants to run. Defaults to all.")] = None) -> None:
     """Print the violation that each mutant causes, and fail if any survives."""
     survivors = 0
     for mutant in chosen or MUTANTS:

@@ -37,7 +37,7 @@ class WriteStatement:
         if text.startswith(READ_VERBS):
             return None
         matched = _WRITE.match(text)
-        assert matched, f"what is {text}?"
+        assert matched, f"unrecognized statement: {text}"
         tag = json.loads(query_tag)
         return cls(
             matched[1],

@@ -39,7 +39,7 @@ KINDS_BY_FIELD = {
 }
 """Fields that only some kinds have, with those kinds."""
 POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "observeOnly", "createOrAlter"})
-CURRENT_SPEC_HASH = "the spec as it is"
+CURRENT_SPEC_HASH = "the current spec hash"
 ANNOTATIONS = {
     "abandon-on-delete": (None, "true"),
     "force-destroy": (None, "true"),
@@ -48,7 +48,7 @@ ANNOTATIONS = {
     "force-new": (None, CURRENT_SPEC_HASH),
 }
 
-EVENTS: tuple[str | int, ...] = ("arrive", "sweep", "restart", 1, 60, 100, 3600)
+EVENTS: tuple[str | int, ...] = ("deliver", "collect claims", "restart", 1, 60, 100, 3600)
 """Background events: in-flight statements arrive, claims are garbage-collected, the process restarts, seconds pass."""
 
 levels_up = st.sampled_from((0, 0, 0, 1, 1, 2))

@@ -16,21 +16,21 @@ from tests.reliability.model.strategies import ID, NOTE, FollowUp
 Step = Callable[[ReconcilerMachine], object]
 
 
-def begin(kind: str, then: FollowUp = True, taken: str | None = None) -> Step:
+def begin(kind: str, then: FollowUp = True, foreign_create: str | None = None) -> Step:
     (family,) = (each for each in FAMILIES if each[-1] == kind)
-    return step("begin", family=family, taken=taken, spec={}, then=then)
+    return step("begin", family=family, foreign_create=foreign_create, spec={}, then=then)
 
 
 def delete(then: FollowUp = True, *, up: int = 0, forced: bool = False) -> Step:
-    return step("delete", up=up, place="a", forced=forced, then=then)
+    return step("delete", up=up, resource_id="a", forced=forced, then=then)
 
 
 def external_change(change: str) -> Step:
-    return step("stranger", up=0, place="a", name="W", deed=change, then=False)
+    return step("change_externally", up=0, resource_id="a", name="W", change=change, then=False)
 
 
-def replaced(at: int, *, going: bool) -> Step:
-    return step("interrupt", up=0, at=at, deed="replaces in our role", going=going, comment="c")
+def replaced(at: int, *, deleting: bool) -> Step:
+    return step("interrupt", up=0, at=at, change="replaces in our role", deleting=deleting, comment="c")
 
 
 def first_statement(fault_type: FaultType) -> FollowUp:
@@ -38,28 +38,28 @@ def first_statement(fault_type: FaultType) -> FollowUp:
 
 
 SCENARIOS: Mapping[str, Sequence[Step]] = {
-    "a refused CREATE stays unknown": [begin("Warehouse", taken="creates")],
-    "no look right before an ALTER": [begin("Warehouse"), replaced(5, going=False)],
-    "no look right before a DROP": [begin("Warehouse"), replaced(-1, going=True)],
-    "no mark before a CREATE": [begin("Warehouse")],
-    "no intent before a DROP": [begin("Warehouse"), delete()],
-    "no wait for what may be under way": [
+    "rejected CREATE is not recorded": [begin("Warehouse", foreign_create="creates")],
+    "no instance check before ALTER": [begin("Warehouse"), replaced(5, deleting=False)],
+    "no instance check before DROP": [begin("Warehouse"), replaced(-1, deleting=True)],
+    "no attempt recorded before CREATE": [begin("Warehouse")],
+    "no intent recorded before DROP": [begin("Warehouse"), delete()],
+    "in-flight statements are ignored": [
         begin("Warehouse"),
         delete(first_statement(FaultType.CRASH_THEN_LATE)),
         step("reconcile_all"),
     ],
-    "whatever has the name is a lost CREATE's": [
-        begin("Warehouse", first_statement(FaultType.CRASH_BEFORE), taken="creates in our role")
+    "creation time is ignored": [
+        begin("Warehouse", first_statement(FaultType.CRASH_BEFORE), foreign_create="creates in our role")
     ],
-    "what isn't seen is gone": [begin("Warehouse"), external_change("hides it from us"), delete()],
-    "no wait for what is declared inside": [begin("Schema"), delete(up=1, forced=True)],
-    "no look for what else is inside": [begin("Database"), external_change("fills"), delete()],
-    "another identity is as good": [begin("Schema"), step("move", up=1, then=True)],
-    "columns that nobody gave up are dropped": [
+    "invisible counts as absent": [begin("Warehouse"), external_change("hides the object"), delete()],
+    "child resources are ignored": [begin("Schema"), delete(up=1, forced=True)],
+    "unmanaged contents are ignored": [begin("Database"), external_change("adds contents"), delete()],
+    "identity change is allowed": [begin("Schema"), step("move", up=1, then=True)],
+    "undeclared columns are dropped": [
         begin("Table"),
-        step("evolve", first=[ID, NOTE], second=[ID], then=True),
+        step("change_columns", first=[ID, NOTE], second=[ID], then=True),
     ],
-    "what was sent isn't remembered": [begin("Warehouse"), step("forget", up=0, at=-1, comment="a")],
+    "sent fields are not tracked": [begin("Warehouse"), step("remove_field_after_crash", up=0, at=-1, comment="a")],
 }
 
 

@@ -1,4 +1,6 @@
-"""Long run of the property tests: `python -m tests.reliability.properties --cases 1000000 --seed 7`. It ends with a JSON summary.
+"""Long run of the property tests, which ends with a JSON summary.
+
+Usage: `python -m tests.reliability.properties --cases 1000000 --seed 7`.
 
 In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
 that contains such strings. Lifecycles are counted separately.
@@ -78,10 +80,10 @@ def _print(text: str) -> None:
 def main() -> int:
     """Run the rounds. Return 1 on any failure, or if less than a tenth of a kind's lifecycles complete."""
     parser = argparse.ArgumentParser(prog="python -m tests.reliability.properties", description=__doc__)
-    parser.add_argument("--cases", type=int, default=1_000_000, help="after how many no further round begins")
+    parser.add_argument("--cases", type=int, default=1_000_000, help="start no new round after this many cases")
     parser.add_argument("--seed", default="0")
     parser.add_argument("--kind", action="append", choices=KINDS, metavar="KIND", help="all by default")
-    parser.add_argument("--round", type=int, default=0, help="the one to begin with")
+    parser.add_argument("--round", type=int, default=0, help="the first round")
     args = parser.parse_args()
     kinds = [KINDS[name] for name in args.kind or KINDS]
     return 0 if asyncio.run(_run(kinds, args.seed, args.cases, args.round)) else 1

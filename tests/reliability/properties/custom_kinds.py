@@ -48,7 +48,8 @@ async def run_sql_statement_lifecycle(env: PropertyEnvironment, seed: str) -> No
     ]
     first, second = (
         [
-            f"CREATE TASK {item} COMMENT = {sql.literal(prefix + hostile_strings.hostile_string(rng)).text} AS {rng.choice(_BODIES)}"
+            f"CREATE TASK {item} COMMENT = {sql.literal(prefix + hostile_strings.hostile_string(rng)).text} "
+            f"AS {rng.choice(_BODIES)}"
             for item in names
         ]
         for prefix in "12"
@@ -69,8 +70,8 @@ async def run_sql_statement_lifecycle(env: PropertyEnvironment, seed: str) -> No
     )
     await assert_sends([], new)
     await assert_sends(revert, new, deletionTimestamp="2026-11-30T13:00:00Z")
-    assert env.get(_KEY) is None, "the resource stays"
-    assert not env.claimed(KINDS["Task"]), "a claim stays"
+    assert env.get(_KEY) is None, "the resource was not deleted"
+    assert not env.claimed(KINDS["Task"]), "a claim was not deleted"
 
 
 def assert_no_exportable_secret(kind: Kind, resource: Object) -> None:
@@ -82,7 +83,7 @@ def assert_no_exportable_secret(kind: Kind, resource: Object) -> None:
         exported = field_export.serialize_value(field_export.value_at(resource.status, path))
         for each in secrets:
             in_json = field_export.serialize_value([each])[2:-2]
-            assert all(item not in exported for item in (each, in_json)), f"{'.'.join(path)} shows a secret"
+            assert all(item not in exported for item in (each, in_json)), f"{'.'.join(path)} leaks a secret"
 
 
 def _paths(node: object) -> Iterator[field_export.StatusPath]:

@@ -126,7 +126,7 @@ class Lifecycle:
         return await self._observe()
 
     async def _reduce(self, tree: SpecTree, before: ObservedValues) -> ObservedValues:
-        """Assert that removed fields without a reset form keep their values, and that removed fields become unmanaged."""
+        """Assert that removed fields become unmanaged, and keep their values if they have no reset form."""
         accounts = self._env.accounts
         full = accounts.snapshot()
         observed = await self._converge(tree)
@@ -141,7 +141,7 @@ class Lifecycle:
         if any(observed[target][name] != before[target][name] for target, name in product(observed, derived)):
             return observed
         reduced = accounts.snapshot()
-        self.history.append("somebody sets again what was removed")
+        self.history.append("external change of a removed field")
         accounts.restore(full)
         await self._assert_steady(tree)
         accounts.restore(reduced)
@@ -152,24 +152,24 @@ class Lifecycle:
         env, binding_statements = self._env, self._kind.filling
         self.history.append("deleted")
         await self._apply(tree, deletionTimestamp="2026-11-30T13:00:00Z")
-        assert env.get(self._key) is None, "the resource stays"
-        assert not env.claimed(self._kind), "a claim stays"
+        assert env.get(self._key) is None, "the resource was not deleted"
+        assert not env.claimed(self._kind), "a claim was not deleted"
         for target in dict.fromkeys(targets):
             if observed := await env.observe(self._kind, target):
-                assert binding_statements, "the object stays"
+                assert binding_statements, "the object was not dropped"
                 assert target.binding
                 assert (
                     binding_statements.empty(binding_statements.named(target.binding, observed.row), False) is None
                 ), f"{target} stays"
                 if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
-                    assert binding_statements.free(observed.row, OUR_ROLE), f"{target} hasn't returned"
+                    assert binding_statements.free(observed.row, OUR_ROLE), f"{target} was not reset"
 
     async def _compare_with_new(self, tree: SpecTree, observed: ObservedValues) -> None:
         """Assert that ALTERs and resets produce the same object as CREATE. This check is independent of Freehold's
         diff.
         """
         self._env.reset()
-        self.history.append("made anew")
+        self.history.append("after recreation")
         await self._apply(tree)
         new = await self._observe()
         self._assert_same(
@@ -193,8 +193,8 @@ class Lifecycle:
         """Assert that a reconcile only reads and reports no problem."""
         self._deep_reconciles += deep
         problem, written = await self._reconcile(tree, annotations={RECONCILE_NOW: str(self._deep_reconciles)})
-        assert not written, f"sent at rest: {written}"
-        assert not problem, f"at rest: {problem}"
+        assert not written, f"statements sent without a change: {written}"
+        assert not problem, f"reconcile without a change: {problem}"
 
     async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
         before = len(self._env.written)
@@ -205,7 +205,7 @@ class Lifecycle:
 
     async def _observe(self) -> ObservedValues:
         values, claimed = {}, self._env.claimed(self._kind)
-        assert claimed, "nothing is claimed"
+        assert claimed, "no claim exists"
         # A grant on ALL objects of a type is visible only as grants on the individual objects.
         for target in (each for each in claimed if not (each.binding and bulk_grants.parse_bulk_grant(each.binding))):
             observed = await self._env.observe(self._kind, target)
@@ -216,7 +216,7 @@ class Lifecycle:
     def _assert_same(
         self, fields: list[SpecField], observed: ObservedValues, other: ObservedValues, where: str
     ) -> None:
-        assert observed.keys() == other.keys(), f"something else is claimed {where}"
+        assert observed.keys() == other.keys(), f"unexpected claims {where}"
         for target, name in product(observed, (each.name for each in fields)):
             if observed[target][name] != other[target][name]:
                 difference = f"{self._kind.name}.{name} is {observed[target][name]}, {where} {other[target][name]}"

@@ -18,13 +18,13 @@ from tests.reliability.properties.generators.specs import PLACEHOLDER_PREFIX
 
 TYPES = load()
 _IGNORED_ERRORS = {
-    2: "the endpoint doesn't have that yet",
-    904: "SQL that people wrote names a column that isn't there",
-    2025: "a list names a column twice, which Snowflake alone refuses so far",
-    2263: "SQL that people wrote is no default",
-    11201: "SQL that people wrote has another value each time",
-    11202: "SQL that people wrote has a subquery",
-    2023: "SQL that people wrote has another type",
+    2: "not supported by the emulator",
+    904: "user SQL names an unknown column",
+    2025: "a list has a duplicate column, which only Snowflake rejects",
+    2263: "user SQL is not a valid default",
+    11201: "user SQL is not deterministic",
+    11202: "user SQL has a subquery",
+    2023: "user SQL has the wrong type",
 }
 """Error numbers that do not indicate a defect in Freehold, with the reason."""
 _USER_SQL_ERRORS = ("Invalid expression [", "Invalid WHEN condition [", "Invalid collation specification")

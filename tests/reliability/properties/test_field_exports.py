@@ -57,7 +57,9 @@ def _set_source_value(kube: CrashingKube, name: str, rng: random.Random) -> str:
 
 
 @pytest.mark.parametrize("kind", TARGETS)
-@pytest.mark.parametrize("foreign", [{}, {"a": "dGhlaXJz"}], ids=["made for them", "with another's key"])
+@pytest.mark.parametrize(
+    "foreign", [{}, {"a": "dGhlaXJz"}], ids=["created by the export", "with a key of another writer"]
+)
 async def test_target_contains_exactly_exported_and_foreign_keys(kind: str, foreign: dict[str, str]) -> None:
     rng = random.Random(f"{kind}{foreign}")  # noqa: S311  # not for cryptography
     kube = ServerSideApplyApi(CrashPoint(0, done=False))
@@ -82,5 +84,7 @@ async def test_target_contains_exactly_exported_and_foreign_keys(kind: str, fore
         settled = dict(kube.objects)
         assert settled.get((TARGETS[kind].plural, "n", "target"), {}).get("data") == (exported | foreign or None)
         await reconcile(Key(EXPORTS.kind, "n", name), 0.0)
-        assert kube.objects == settled, "a second pass writes"
-    assert {each["kind"] for each in kube.objects.values()} <= {SOURCES.kind, kind}, "an export or a claim stays"
+        assert kube.objects == settled, "the second reconcile wrote"
+    assert {each["kind"] for each in kube.objects.values()} <= {SOURCES.kind, kind}, (
+        "an export or a claim was not deleted"
+    )

@@ -37,7 +37,7 @@ def test_hostile_strings_do_not_change_statement_structure(kind: Kind) -> None:
         if checker.pairs < PAIRS or checker.cases < PAIRS:
             checker.check(kind, f"{kind.name}/{number}", draws=2)
     assert not checker.failures, "\n\n".join(checker.failures[:5])
-    assert min(checker.pairs, checker.cases) >= PAIRS, f"chance finds too few valid specs with texts: {checker}"
+    assert min(checker.pairs, checker.cases) >= PAIRS, f"too few valid specs with strings were generated: {checker}"
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)

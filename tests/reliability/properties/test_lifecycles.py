@@ -56,19 +56,19 @@ async def test_lifecycles_set_change_and_remove_every_field(env: PropertyEnviron
         if goals <= runner.fields and runner.completed >= MIN_COMPLETED:
             return
     pytest.fail(
-        f"{runner.completed} whole lives, none with {sorted(goals - runner.fields)}; refused: {runner.rejected}"
+        f"{runner.completed} lifecycles, none with {sorted(goals - runner.fields)}; rejected: {runner.rejected}"
     )
 
 
 @pytest.mark.parametrize(
     ("mistake", "message"),
     [
-        pytest.param({"sql": "AUTO_STOP"}, "invalid property", id="a keyword that Snowflake doesn't know"),
+        pytest.param({"sql": "AUTO_STOP"}, "invalid property", id="unknown keyword"),
         pytest.param(
-            {"observe": lambda observation: observation.row["max_cluster_count"]}, "NotConverging", id="another column"
+            {"observe": lambda observation: observation.row["max_cluster_count"]}, "NotConverging", id="wrong column"
         ),
-        pytest.param({"observe": lambda _observation: UNKNOWN}, "never compared", id="a column that isn't there"),
-        pytest.param({"reset": UNSET}, "autoSuspend is 0, in a new object 600", id="a reset to something else"),
+        pytest.param({"observe": lambda _observation: UNKNOWN}, "never compared", id="missing column"),
+        pytest.param({"reset": UNSET}, "autoSuspend is 0, in a new object 600", id="wrong reset value"),
     ],
 )
 async def test_mistake_in_kind_declaration_is_detected(

@@ -23,14 +23,18 @@ from tests.reliability.soak.runner import SoakRunner
 
 
 def main(
-    minutes: Annotated[float, typer.Option(min=1, help="From the first resource to the last disturbance.")] = 30,
+    minutes: Annotated[
+        float, typer.Option(min=1, help="Duration from the first resource to the last disruption.")
+    ] = 30,
     resources: Annotated[
-        int, typer.Option(min=PROJECT_SIZE, help=f"How many there are, in projects of {PROJECT_SIZE}.")
+        int, typer.Option(min=PROJECT_SIZE, help=f"Number of resources, in projects of {PROJECT_SIZE}.")
     ] = 5000,
-    replicas: Annotated[int, typer.Option(min=2, help="Of the controller of each domain.")] = 3,
-    nodes: Annotated[int, typer.Option(min=2, help="Of the cluster.")] = 3,
-    deleted: Annotated[int | None, typer.Option(min=1, help="Resources to delete in the end; all by default.")] = None,
-    seed: Annotated[int, typer.Option(help="Has the same things done again.")] = 0,
+    replicas: Annotated[int, typer.Option(min=2, help="Number of replicas of each controller.")] = 3,
+    nodes: Annotated[int, typer.Option(min=2, help="Number of cluster nodes.")] = 3,
+    deleted: Annotated[
+        int | None, typer.Option(min=1, help="Number of resources to delete at the end. Defaults to all.")
+    ] = None,
+    seed: Annotated[int, typer.Option(help="Random seed. The same seed repeats the same actions.")] = 0,
 ) -> None:
     """Subject resources to user actions, external changes, faults and disruptions, and check that they converge."""
     end_on_sigterm()
@@ -46,9 +50,9 @@ def main(
         try:
             asyncio.run(_soak(cluster, size, report))
         except KeyboardInterrupt:
-            report.add_violations(["the soak was interrupted"])
+            report.add_violations(["the soak test was interrupted"])
         except Exception:  # keep the diagnostics of a long run after any error
-            report.add_violations([f"the soak could not go on: {traceback.format_exc()}"])
+            report.add_violations([f"the soak test was aborted: {traceback.format_exc()}"])
         if report.violations:
             report.save_diagnostics(cluster)
     console.print(report.table())
@@ -57,7 +61,7 @@ def main(
 
 
 async def _soak(cluster: Cluster, size: SoakSize, report: SoakReport) -> None:
-    report.log(f"installing by helm; the seed is {report.seed}", "bold")
+    report.log(f"installing with Helm, seed {report.seed}", "bold")
     async with installed(cluster, size) as installation:
         await SoakRunner(installation, report).run()
 

@@ -93,15 +93,15 @@ class ContainerRecord:
     def problems(self) -> Iterator[str]:
         """Yield a problem for excessive memory growth or an unexpected exit."""
         if self.growth is not None and self.growth > _MAX_GROWTH:
-            yield f"{self.pod.name} has grown by {self.growth:.0%} to {self.samples[-1][1]:.0f} MiB"
+            yield f"{self.pod.name} grew by {self.growth:.0%} to {self.samples[-1][1]:.0f} MiB"
         if self.terminated is None or self.killed or self.lost_lease:
             return
         code, reason = self.terminated["exitCode"], self.terminated.get("reason")
         # A starting process has no signal handlers yet, and on a busy machine the kubelet may kill it.
         expected_codes = (0, *_SIGNAL_EXIT_CODES) if self.ready is None else (0,) if self.pod_deleting else ()
         if code not in expected_codes or reason == "OOMKilled":
-            circumstance = "when it was told to" if self.pod_deleting else "by itself, or by its liveness probe"
-            yield f"{self.pod.name} has ended with {code} ({reason}) {circumstance}, at {self.terminated.get('finishedAt')}"
+            circumstance = "on request" if self.pod_deleting else "unexpectedly, or after a failed liveness probe"
+            yield f"{self.pod.name} exited with {code} ({reason}) {circumstance} at {self.terminated.get('finishedAt')}"
 
 
 class ContainerMonitor:

@@ -56,10 +56,10 @@ class Disruptions:
         }
         self._always: dict[str, Disruption] = {
             **{f"kill of {each}": partial(self._kill, each) for each in COMPONENTS},
-            "node cut off": partial(self._partition, None),
-            "node cut off from all but Snowflake": partial(self._partition, installation.emulator.port),
+            "node isolated": partial(self._partition, None),
+            "node isolated except from Snowflake": partial(self._partition, installation.emulator.port),
             "certificate renewal": self._renew_certificate,
-            "outage of Snowflake": faults.outage,
+            "Snowflake outage": faults.outage,
         }
 
     async def run(self, *, declared: Callable[[], bool], over: Callable[[], bool]) -> None:

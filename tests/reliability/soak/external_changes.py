@@ -43,7 +43,7 @@ class ExternalUsers:
             SoakAction("undrop", 2, lambda resource: resource.missing, self.undrop),
             SoakAction("replace", 1, lambda resource: resource.is_leaf and resource.is_managed, self.replace),
             SoakAction(
-                "squat",
+                "take name",
                 1,
                 lambda resource: (
                     resource.is_leaf
@@ -56,7 +56,7 @@ class ExternalUsers:
         )
 
     async def create_lookalikes(self, resource: SoakResource) -> None:
-        """Create two foreign objects: one whose name differs only in case, and one that matches the same LIKE pattern."""
+        """Create two foreign objects: one differs only in case, and one matches the same LIKE pattern."""
         *container, name = resource.parts
         for each in ((*container, name.lower()), (*container, name.replace("_", "X"))):
             await execute_sql(self._emulator, sample_manifests.create_statement(resource.kind, each))

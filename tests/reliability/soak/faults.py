@@ -18,9 +18,9 @@ _LOGIN = ("^LOGIN",)
 _OUTAGE_SECONDS = 12.0
 
 FAULTS: Mapping[str, tuple[tuple[str, ...], str, Mapping[str, Any]]] = {
-    "lost before": (_STATEMENTS, "drop-before", {}),
-    "lost after": (_STATEMENTS, "drop-after", {}),
-    "lost, done late": (_STATEMENTS, "drop-during", {"seconds": 1}),
+    "lost before execution": (_STATEMENTS, "drop-before", {}),
+    "lost after execution": (_STATEMENTS, "drop-after", {}),
+    "lost, executed late": (_STATEMENTS, "drop-during", {"seconds": 1}),
     "hanging": (_STATEMENTS, "hang", {}),
     "slow": (_STATEMENTS, "delay", {"seconds": 1, "distribution": "exponential"}),
     "throttled": (_STATEMENTS, "http", {"status": 429, "retry_after": 1}),
@@ -29,9 +29,9 @@ FAULTS: Mapping[str, tuple[tuple[str, ...], str, Mapping[str, Any]]] = {
     "session ended": (_STATEMENTS, "lose-session", {}),
     "refused": (_STATEMENTS, "error", {"number": 3001, "sqlstate": "42501", "message": "Insufficient privileges."}),
     "internal error": (_STATEMENTS, "error", {"number": 603, "sqlstate": "XX000", "message": "Internal error."}),
-    "log-in lost": (_LOGIN, "drop-before", {}),
-    "log-in unavailable": (_LOGIN, "http", {"status": 503}),
-    "log-in slow": (_LOGIN, "delay", {"seconds": 2}),
+    "login lost": (_LOGIN, "drop-before", {}),
+    "login unavailable": (_LOGIN, "http", {"status": 503}),
+    "login slow": (_LOGIN, "delay", {"seconds": 2}),
 }
 """Statement patterns, action and options of each fault, by name."""
 

@@ -76,9 +76,9 @@ class FinalStages:
 
     async def settle_postgres(self) -> list[str]:
         """Wait until all PostgreSQL resources match their specs."""
-        return await self._poll("things of PostgreSQL", self._postgres.problems)
+        return await self._poll("PostgreSQL objects", self._postgres.problems)
 
-    async def follow_advice(self) -> list[str]:
+    async def apply_remedies(self) -> list[str]:
         """Recreate missing objects, delete resources whose names foreign objects have taken, and verify the result."""
         for each in self._resources:
             if each.spec is not None and each.foreign_row is not None:
@@ -151,7 +151,7 @@ class FinalStages:
 
     async def _remaining_namespaces(self) -> list[str]:
         remaining = {each.name async for each in self._list(NAMESPACE_PATH)}
-        return [f"namespace {each} doesn't end" for each in NAMESPACES if each in remaining]
+        return [f"namespace {each} was not deleted" for each in NAMESPACES if each in remaining]
 
     async def _list(self, path: ResourceType) -> AsyncIterator[Object]:
         async for page in self._installation.kube.list(path):
@@ -169,5 +169,5 @@ class FinalStages:
                 fewest, deadline = len(problems), started + _STALL_SECONDS + self._installation.size.resync
             if not problems or started > deadline:
                 return problems
-            self._show(f"{len(problems)} {description} to wait for, such as: {problems[0][:200]}")
+            self._show(f"{len(problems)} {description} pending, for example: {problems[0][:200]}")
             await asyncio.sleep(min(max(9 * (time.monotonic() - started), min_interval), max_interval))

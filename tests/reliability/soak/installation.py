@@ -104,7 +104,7 @@ class SoakInstallation:
             address = container.pod.status["podIP"], _ADMISSION_PORT
             try:
                 if await asyncio.to_thread(ssl.get_server_certificate, address, timeout=10) not in latest:
-                    problems.append(f"{container.pod.name} serves a certificate that was renewed since")
+                    problems.append(f"{container.pod.name} serves an outdated certificate")
             except OSError as error:
                 problems.append(f"{container.pod.name} serves no certificate: {error}")
         return problems

@@ -46,12 +46,12 @@ def unsettled_resources(
         resource = declared.get(key)
         reason, message = ready_condition(obj)
         if resource is None or resource.spec is None:
-            yield UnsettledResource(resource, reason, f"{key} is still there: {reason}: {message}")
+            yield UnsettledResource(resource, reason, f"{key} still exists: {reason}: {message}")
         elif obj.deleting or reason not in _expected_reasons(resource):
             yield UnsettledResource(resource, reason, f"{key} says {reason}: {message}")
     for key, resource in declared.items():
         if resource.spec is not None and key not in objects:
-            yield UnsettledResource(resource, "", f"{key} is gone")
+            yield UnsettledResource(resource, "", f"{key} is missing")
 
 
 def _expected_reasons(resource: SoakResource) -> frozenset[str]:
@@ -70,11 +70,11 @@ def object_problems(resources: Iterable[SoakResource], shown: Objects, lookalike
     managed = {(resource.kind.name, resource.parts): resource for resource in resources if resource.is_managed}
     for key, row in foreign.items():
         if shown.get(key) != row:
-            yield f"a stranger's {_format_name(key)} was touched: {row} has become {shown.get(key)}"
+            yield f"the foreign object {_format_name(key)} was modified: {row} became {shown.get(key)}"
     for key, resource in managed.items():
         yield from resource.differences(shown[key]) if key in shown else [f"{_format_name(key)} isn't there"]
     for key in shown.keys() - foreign.keys() - managed.keys():
-        yield f"{_format_name(key)} is left"
+        yield f"{_format_name(key)} was not deleted"
 
 
 def column_problems(resources: Iterable[SoakResource], columns: Mapping[Parts, Sequence[str]]) -> Iterator[str]:
@@ -95,9 +95,9 @@ def claim_problems(resources: Iterable[SoakResource], claims: Iterable[ClaimSpec
         holder = Key(claim.holder.kind, claim.holder.namespace, claim.holder.name)
         entry = (holder, tuple(claim.identity.identity.parts))
         if entry not in unmatched:
-            yield f"a claim is left: {claim}"
+            yield f"leftover claim: {claim}"
         elif claim.evidence is None or claim.in_flight:
-            yield f"a claim isn't settled: {claim}"
+            yield f"claim with a pending operation: {claim}"
         unmatched.discard(entry)
     yield from (f"{key} holds no claim" for key, _ in unmatched)
 
@@ -116,25 +116,25 @@ def unexpected_statements(resources: Sequence[SoakResource], sent: Iterable[Jour
         # A statement that hit a fault was never parsed, so only its text identifies the object.
         resource = next((managed[each] for each in _OBJECT.findall(entry.text) if each in managed), None)
         if resource is None:
-            yield f"not about an object of ours: {entry}"
+            yield f"statement for an unmanaged object: {entry}"
         elif entry.outcome == OK:
             succeeded[resource, entry.text.split()[0]] += 1
     for resource in resources:
         for verb, limit in (("CREATE", resource.created + resource.external_drops), ("DROP", resource.removed)):
             if succeeded[resource, verb] > limit:
-                yield f"{verb} of {resource} succeeded {succeeded[resource, verb]} times, where {limit} were called for"
+                yield f"{verb} of {resource} succeeded {succeeded[resource, verb]} times, expected {limit}"
 
 
 def catalog_problems(server: SoakServer, managed: set[str], observed: CatalogSnapshot) -> Iterator[str]:
     """Yield a problem for each missing, leftover or recreated database or role, and for each changed foreign one."""
     for name, original in server.foreign.items():
         if observed.get(name) != original:
-            yield f"a stranger's {name} was touched: {original} has become {observed.get(name)}"
+            yield f"the foreign object {name} was modified: {original} became {observed.get(name)}"
     yield from (f"{name} isn't there" for name in managed - observed.keys())
-    yield from (f"{name} is left" for name in observed.keys() - managed - server.foreign.keys())
+    yield from (f"{name} was not deleted" for name in observed.keys() - managed - server.foreign.keys())
     for name, oids in server.oids.items():
         if name not in server.foreign and len(oids) > server.expected_creates[name]:
-            yield f"{name} was created {len(oids)} times, where {server.expected_creates[name]} were called for"
+            yield f"{name} was created {len(oids)} times, expected {server.expected_creates[name]}"
 
 
 def _format_name(key: tuple[str, Parts]) -> str:

@@ -172,7 +172,7 @@ class PostgresWorkload:
             checks = (self._server_problems, self._application_problems, self._claim_problems)
             return status_problems or [problem for check in checks async for problem in check()]
         except (ApiError, psycopg.Error) as error:
-            return [f"PostgreSQL can't be used as declared: {error}"]
+            return [f"PostgreSQL does not match the specs: {error}"]
 
     async def _server_problems(self) -> AsyncIterator[str]:
         for server in self._servers:
@@ -182,7 +182,7 @@ class PostgresWorkload:
             if (await self._kube.get(CNPG_CLUSTERS, server.name, SERVER_NAMESPACE)).spec[
                 "primaryUpdateMethod"
             ] != "restart":
-                yield f"a stranger's edit of the Cluster {server.name} stays"
+                yield f"an external edit of the Cluster {server.name} was not reverted"
 
     async def _application_problems(self) -> AsyncIterator[str]:
         locations = product((SECRETS, CONFIG_MAPS), (SERVER_NAMESPACE, _GUEST_NAMESPACE))
@@ -190,7 +190,7 @@ class PostgresWorkload:
         for app in self._applications:
             own_names = {name for name in existing if app.name in name.split("-")}
             if app.entry is None and own_names:
-                yield f"of {app.name}, {sorted(own_names)} are left"
+                yield f"{app.name}: {sorted(own_names)} were not deleted"
             if app.entry is None or app.name_taken:
                 continue
             if f"{app.name}-{app.name}-config" not in own_names:
@@ -199,7 +199,7 @@ class PostgresWorkload:
             for role in app.roles:
                 declared = [(f"{app.name}_admin", role != "ro", 1, app.entry["extensions"])]
                 if (observed := await app.sql(role, _ACCESS_QUERY)) != declared:
-                    yield f"{app.name}_{role} finds owner, right to write, rows and extensions {observed}, not {declared}"
+                    yield f"{app.name}_{role}: owner, write access, rows and extensions are {observed}, not {declared}"
 
     async def _claim_problems(self) -> AsyncIterator[str]:
         unmatched = {(each.name, name) for each in self._applications for name in each.objects}
@@ -212,9 +212,9 @@ class PostgresWorkload:
                 if key in unmatched and claim.evidence and not claim.in_flight:
                     unmatched.remove(key)
                 elif claim.holder.name not in waiting or claim.evidence:
-                    yield f"a claim is left, or isn't settled: {claim}"
+                    yield f"leftover or pending claim: {claim}"
         for holder, name in unmatched:
-            yield f"{holder} holds no settled claim to {name}"
+            yield f"{holder} has no completed claim for {name}"
 
     async def _status_problem(self, app: Application) -> str | None:
         expected = None if app.entry is None else "ResourceAlreadyExists" if app.name_taken else "True"
@@ -227,7 +227,7 @@ class PostgresWorkload:
         try:
             obj = await self._kube.get(path, name, namespace)
         except NotFound:
-            return expected and f"{path.kind} {name} is gone"
+            return expected and f"{path.kind} {name} is missing"
         reason, message = ready_condition(obj)
         status = (each["status"] for each in obj.status.get("conditions", ()) if each["type"] == "Ready")
         return None if reason and expected in (reason, *status) else f"{obj.key} says {reason}: {message}"
@@ -258,7 +258,7 @@ class PostgresWorkload:
         try:
             await with_retries(lambda: self._kube.apply(path, name, namespace, body, field_manager="people"))
         except ApiError as error:
-            self.false_denials.append(f"{path.kind} {name} was refused: {error}")
+            self.false_denials.append(f"{path.kind} {name} was rejected: {error}")
             raise
 
     async def _delete(self, path: ResourceType, name: str, namespace: str) -> None:

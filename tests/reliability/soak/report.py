@@ -91,7 +91,7 @@ class SoakReport:
     def save_diagnostics(self, cluster: Cluster) -> None:
         """Save diagnostics to a temporary directory that outlasts the cluster."""
         folder = Path(tempfile.mkdtemp(prefix="freehold-soak-"))
-        self.log(f"violations, logs, journal and resources are kept in {folder}", "bold")
+        self.log(f"violations, logs, journal and resources are saved in {folder}", "bold")
         shutil.copytree(cluster.state.directory / "logs", folder / "logs")
         (folder / "violations.txt").write_text("\n".join(self.violations))
         (folder / "soak.log").write_text("\n".join(self._lines))
@@ -102,7 +102,7 @@ class SoakReport:
 
     def table(self) -> Table:
         """Build a table of the event counts."""
-        table = Table("", "what happened", "times", box=None, pad_edge=False, padding=(0, 1, 0, 0))
+        table = Table("", "event", "times", box=None, pad_edge=False, padding=(0, 1, 0, 0))
         for group, counts in self.counts.items():
             for name, times in sorted(counts.items()):
                 table.add_row(group, name, str(times))
@@ -118,7 +118,7 @@ class SoakReport:
             **{group: counts.total() for group, counts in self.counts.items()},
             "statements": sum(each.kind == "statement" for each in self.journal),
             "processes": len(self.containers),
-            "gaveUp": sum(each.lost_lease for each in self.containers),
+            "lostLeases": sum(each.lost_lease for each in self.containers),
             "memory": [
                 {
                     "process": each.component,

@@ -40,9 +40,9 @@ class SoakRunner:
         self._installation = installation
         self._report = report
         self._resources = resources = build_population(installation.size.resources)
-        self._users = users = SoakUsers(installation.kube, resources, self._random("people"))
-        self._external = external = ExternalUsers(installation.emulator, users, self._random("strangers"))
-        self._actions = ActionRunner([*users.actions, *external.actions], resources, self._random("deeds"))
+        self._users = users = SoakUsers(installation.kube, resources, self._random("users"))
+        self._external = external = ExternalUsers(installation.emulator, users, self._random("external"))
+        self._actions = ActionRunner([*users.actions, *external.actions], resources, self._random("actions"))
         self._faults = SoakFaults(installation.emulator, self._random("faults"))
         self._disruptions = Disruptions(installation, self._faults, self._random("disruptions"), report.log)
         self._postgres = PostgresWorkload(installation.kube, self._random("postgres"))
@@ -50,8 +50,8 @@ class SoakRunner:
             installation, users, external, resources, postgres=self._postgres, show=report.show_progress
         )
         report.counts = {
-            "deeds": self._actions.counts,
-            "postgresDeeds": self._postgres.counts,
+            "actions": self._actions.counts,
+            "postgresActions": self._postgres.counts,
             "faults": self._faults.counts,
             "disruptions": self._disruptions.counts,
         }
@@ -64,15 +64,15 @@ class SoakRunner:
                 await self._stage("starting PostgreSQL", self._start_postgres)
                 and await self._stage("living", self._run_workload)
                 and await self._stage("settling", self._final_stages.settle)
-                and await self._stage("following the advice of conditions", self._final_stages.follow_advice)
+                and await self._stage("applying the remedies from conditions", self._final_stages.apply_remedies)
             ):
                 # Check before the deletion too, which permits one more DROP per object.
-                await self._stage("judging the life", self._check_invariants)
+                await self._stage("checking invariants", self._check_invariants)
                 if await self._stage("deleting", self._final_stages.delete_all):
-                    with self._report.stage("ending the processes"):
+                    with self._report.stage("stopping the processes"):
                         await self._installation.stop()
         finally:
-            await self._stage("judging the whole", self._check_invariants)
+            await self._stage("checking final invariants", self._check_invariants)
 
     async def _stage(self, name: str, step: Callable[[], Awaitable[list[str]]]) -> bool:
         """Run a stage and return True if it found no problems."""

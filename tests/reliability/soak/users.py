@@ -15,7 +15,7 @@ from freehold.kube.objects import Object
 from tests.reliability.soak.actions import SoakAction
 from tests.reliability.soak.population import NAMESPACES, SoakResource
 
-_FIELD_MANAGER = "people"
+_FIELD_MANAGER = "users"
 _RETRY_SECONDS = 0.5
 _CONCURRENCY = 8
 
@@ -43,9 +43,9 @@ class SoakUsers:
             SoakAction("edit", 40, lambda resource: resource.is_managed, self.edit),
             SoakAction("remove", 16, lambda resource: resource.is_leaf and resource.spec is not None, self.remove),
             SoakAction("add", 20, lambda resource: resource.spec is None and resource.containers_declared, self.add),
-            SoakAction("raze", 1, self._can_remove_recursively, self.remove_recursively),
-            SoakAction("hand over", 4, lambda resource: resource.is_leaf and resource.is_managed, self.transfer),
-            SoakAction("steal", 4, lambda resource: resource.is_managed, self.declare_conflict),
+            SoakAction("remove recursively", 1, self._can_remove_recursively, self.remove_recursively),
+            SoakAction("transfer", 4, lambda resource: resource.is_leaf and resource.is_managed, self.transfer),
+            SoakAction("declare conflict", 4, lambda resource: resource.is_managed, self.declare_conflict),
         )
 
     async def create_all(self, show: Callable[[str], None]) -> None:
@@ -97,7 +97,7 @@ class SoakUsers:
         old_name, path = resource.name, resource.kind.resource.path
         await with_retries(lambda: self._kube.patch(path, old_name, resource.namespace, annotation))
         if await self._expect_allowed(
-            "hand over", resource, lambda: self._apply(resource, resource.namespace, new_name)
+            "transfer", resource, lambda: self._apply(resource, resource.namespace, new_name)
         ):
             resource.name = new_name
             await self._delete(resource, resource.namespace, old_name)
@@ -153,7 +153,7 @@ class SoakUsers:
         try:
             await with_retries(request)
         except ApiError as error:
-            self.false_denials.append(f"{action} {resource} was refused: {error}")
+            self.false_denials.append(f"{action} {resource} was rejected: {error}")
             return False
         return True
 

@@ -115,7 +115,7 @@ class FakeOperator:
         if "pg_basebackup" in cluster.spec.get("bootstrap", {}):
             source = cluster.spec["externalClusters"][0]["connectionParameters"]["host"].partition("-rw.")[0]
             origin = self._api.find(CNPG_CLUSTERS, source, cluster.namespace)
-            assert origin, f"{cluster.name} is to be a copy of {source}, which isn't there"
+            assert origin, f"{cluster.name} is cloned from {source}, which does not exist"
             instance = deepcopy(self.instance(origin))
         owners = {"ownerReferences": [{"kind": cluster.kind, "name": cluster.name, "uid": cluster.uid}]}
         self._api.put(

@@ -76,7 +76,7 @@ class PostgresWorld:
         self.start()
 
     def start(self, *namespaces: str) -> None:
-        """Start a new controller process, which lists all objects. It manages the given namespaces, or all by default."""
+        """Start a new controller process, which lists all objects. By default it manages all namespaces."""
         self._dependencies = DependencyTracker()
         self._event_mapper = EventMapper(self._dependencies)
         self._watched_by_name: set[Key] = set()
@@ -146,7 +146,7 @@ class PostgresWorld:
 
     def get(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object:
         obj = self.find(path, name, namespace)
-        assert obj, f"there is no {path.kind} {name}"
+        assert obj, f"{path.kind} {name} not found"
         return obj
 
     def instance(self, name: str = CLUSTER) -> Instance:
@@ -189,7 +189,7 @@ class PostgresWorld:
                 return
             if requeue_after is not None:
                 self._due.setdefault(key, self.api.clock + requeue_after)
-        raise AssertionError(f"the controller comes to no rest: {self.api.writes[-5:]}")
+        raise AssertionError(f"the controller does not converge: {self.api.writes[-5:]}")
 
     async def _reconcile(self, key: Key) -> timedelta | None:
         try:

@@ -40,7 +40,7 @@ def test_externally_revoked_assignment_is_granted_again(tenant: Tenant, role: st
     tenant.apply("AccountRoleAssignment", "a", spec={"roleName": role, "toRole": f"{role}_LEAD"})
     tenant.wait_ready("accountroleassignment", "a")
     tenant.emulator.sql(f'REVOKE ROLE "{role}" FROM ROLE "{role}_LEAD"')
-    wait_until(lambda: f"{role}_LEAD" in grantees(tenant, role), DEADLINE, "the grant to come back", tenant.describe)
+    wait_until(lambda: f"{role}_LEAD" in grantees(tenant, role), DEADLINE, "the grant to be restored", tenant.describe)
 
 
 def test_preexisting_grant_is_not_modified(tenant: Tenant, role: str) -> None:
@@ -152,7 +152,9 @@ def test_all_privileges_are_corrected_and_revoked_individually(tenant: Tenant, s
     assert database_privileges() == all_privileges
     before = tenant.emulator.sequence
     tenant.emulator.sql(f'REVOKE CREATE SCHEMA ON DATABASE "{database}" FROM ROLE "{role}"')
-    wait_until(lambda: database_privileges() == all_privileges, DEADLINE, "the privilege to come back", tenant.describe)
+    wait_until(
+        lambda: database_privileges() == all_privileges, DEADLINE, "the privilege to be restored", tenant.describe
+    )
     sent = [each.text for each in tenant.emulator.statements(f'^(GRANT|REVOKE) .*"{database}"', since=before)]
     assert sent[1:] == [f'GRANT CREATE SCHEMA ON DATABASE "{database}" TO ROLE "{role}"']
     tenant.delete(kind, "g")

@@ -19,10 +19,15 @@ def test_disabled_kind_is_not_watched_and_its_objects_block_database_drop(
         narrowed.start()
         tenant.delete("database", "db")
         wait_until(
-            lambda: "its kind is disabled" in str(tenant.get("database", "db")), DEADLINE, "a stop", tenant.describe
+            lambda: "its kind is disabled" in str(tenant.get("database", "db")),
+            DEADLINE,
+            "the reconcile to be blocked",
+            tenant.describe,
         )
         tenant.delete("schema", "s")
-        wait_until(lambda: tenant.get("database", "db") is None, DEADLINE, "the database to go", tenant.describe)
+        wait_until(
+            lambda: tenant.get("database", "db") is None, DEADLINE, "the database to be deleted", tenant.describe
+        )
         metrics = narrowed.metrics()
         assert 'resource="tables"' in metrics
         assert 'resource="schemas"' not in metrics

@@ -37,7 +37,7 @@ def data(tenant: Tenant, kind: str = "ConfigMap", target: str = "t") -> dict[str
 
 
 def wait_for_data(tenant: Tenant, expected: dict[str, str], kind: str = "ConfigMap") -> None:
-    wait_until(lambda: data(tenant, kind) == expected, DEADLINE, f"the {kind} to hold {expected}", tenant.describe)
+    wait_until(lambda: data(tenant, kind) == expected, DEADLINE, f"the {kind} to contain {expected}", tenant.describe)
 
 
 def test_value_is_exported_updated_and_removed_with_export(exporter: Tenant) -> None:

@@ -128,7 +128,7 @@ def test_synced_table_is_only_read(orders: OrdersTable) -> None:
         status = (orders.tenant.get("table", "t") or {})["status"]
         return bool(status.get("lastHandledReconcileNow") == "1")
 
-    wait_until(is_reconciled, DEADLINE, "a deep look", orders.tenant.describe)
+    wait_until(is_reconciled, DEADLINE, "a deep observation", orders.tenant.describe)
     orders.tenant.wait_ready("table", "t")
     assert not orders.changes(since)
 
@@ -155,7 +155,7 @@ def test_policies_are_attached_corrected_and_detached(orders: OrdersTable) -> No
         sql(f'DROP ROW ACCESS POLICY {schema}."ROWS"')
     sql(f'ALTER TABLE {orders.name} MODIFY COLUMN "NOTE" UNSET MASKING POLICY')
     orders.tenant.annotate("table", "t", reconcile_now="1")
-    wait_until(lambda: "MASK" in mask(), DEADLINE, "the mask to be put on again", orders.tenant.describe)
+    wait_until(lambda: "MASK" in mask(), DEADLINE, "the masking policy to be set again", orders.tenant.describe)
     orders.apply_and_wait(ID, NOTE)
     assert "MASK" not in mask()
     sql(f'DROP ROW ACCESS POLICY {schema}."ROWS"')

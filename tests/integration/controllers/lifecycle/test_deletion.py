@@ -35,7 +35,7 @@ def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: s
     def waiting() -> list[str]:
         return [each for each in names if tenant.get("database", each)]
 
-    wait_until(lambda: len(waiting()) == 2, DEADLINE, "two resources to be gone", tenant.describe)
+    wait_until(lambda: len(waiting()) == 2, DEADLINE, "two resources to be deleted", tenant.describe)
     remaining = waiting()
     for message in tenant.wait_for_reason("database", remaining, "DeleteBlocked", "DeleteBlocked"):
         assert "lets no more than 2 of the objects that hold data be dropped in an hour" in message
@@ -47,13 +47,16 @@ def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: s
         wait_until(
             lambda each=each: "'soon' now" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
             SHORT_TIMEOUT_SECONDS,
-            "the mistake to be named",
+            "the error to be reported",
             tenant.describe,
         )
     later = datetime.now(UTC) + timedelta(minutes=10)
     tenant.annotate("providerconfig", "default", confirm_deletions_until=later.isoformat(timespec="seconds"))
     wait_until(
-        lambda: count_drops(tenant, name) == 5, SHORT_TIMEOUT_SECONDS, "the others to be dropped", tenant.describe
+        lambda: count_drops(tenant, name) == 5,
+        SHORT_TIMEOUT_SECONDS,
+        "the other databases to be dropped",
+        tenant.describe,
     )
     tenant.wait_deleted("database", *names)
 
@@ -95,7 +98,7 @@ def test_abandon_dependents_releases_all_resources_while_login_fails(tenant: Ten
     wait_until(
         lambda: not any(tenant.get("database", each) for each in names),
         SHORT_TIMEOUT_SECONDS,
-        "them to be gone",
+        "the resources to be deleted",
         tenant.describe,
     )
     assert not tenant.emulator.statements(f'"{name}', since=before)
@@ -174,7 +177,7 @@ def test_policies_tags_and_database_roles_block_database_drop(tenant: Tenant, na
             wait_until(
                 lambda remaining=remaining: remaining in blocked_message(tenant),  # type: ignore[misc]
                 DEADLINE,
-                f"{remaining} to be named",
+                f"{remaining} to be reported",
                 tenant.describe,
             )
     tenant.wait_deleted("database", "db")

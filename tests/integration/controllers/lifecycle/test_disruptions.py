@@ -21,7 +21,7 @@ def test_object_replaced_during_deep_observation_is_not_altered(tenant: Tenant, 
     parameters = f'^SHOW PARAMETERS IN DATABASE "{name}"'
     tenant.emulator.fault(parameters, "delay", seconds=4)
     tenant.apply("Database", "db", spec={"name": name, "comment": "changed"})
-    wait_until(lambda: bool(tenant.emulator.statements(parameters, since=before)), DEADLINE, "the deep look")
+    wait_until(lambda: bool(tenant.emulator.statements(parameters, since=before)), DEADLINE, "the deep observation")
     replace_externally(tenant, "DATABASE", name)
     tenant.wait_for_reason("database", "db", "Replaced")
     assert not tenant.emulator.statements(f'^ALTER DATABASE "{name}"', since=before)

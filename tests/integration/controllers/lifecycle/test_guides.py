@@ -52,7 +52,7 @@ def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, n
             for statement in text.replace("YOUR_KEY", printed).splitlines():
                 emulator.sql(statement.removesuffix(";"))
     assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
-    wait_until(lambda: "DriftCorrected" in dict(empty_tenant.events("quickstart")), DEADLINE, "the event of the drift")
+    wait_until(lambda: "DriftCorrected" in dict(empty_tenant.events("quickstart")), DEADLINE, "the drift Event")
     assert not emulator.exists("DATABASE", "QUICKSTART")
 
 

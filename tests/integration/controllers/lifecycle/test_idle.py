@@ -77,9 +77,9 @@ def test_synced_resources_cause_only_reads(tenant: Tenant, name: str) -> None:
         )
 
     # Wait for the last status writes. With a shared SHOW, a resource may be reconciled after the statement.
-    wait_until(lambda: all_observed(OBSERVATIONS), DEADLINE, "each object to be looked at")
+    wait_until(lambda: all_observed(OBSERVATIONS), DEADLINE, "each object to be observed")
     before, since = write_counts(tenant), tenant.emulator.sequence
-    wait_until(lambda: all_observed(OBSERVATIONS), DEADLINE, "each object to be looked at again")
+    wait_until(lambda: all_observed(OBSERVATIONS), DEADLINE, "each object to be observed again")
     assert write_counts(tenant) == before
     statements = [each for each in tenant.emulator.since(since) if each.kind == "statement"]
     assert [each.text for each in statements if not each.is_read_only] == []

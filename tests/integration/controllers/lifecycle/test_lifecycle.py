@@ -35,10 +35,8 @@ def test_drift_is_corrected(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.wait_ready("database", "db")
     tenant.emulator.sql(f"ALTER DATABASE \"{name}\" SET COMMENT = 'theirs'")
-    wait_until(lambda: database_comment(tenant, name) == "ours", DEADLINE, "the comment to be mended")
-    wait_until(
-        lambda: any(each[0] == "DriftCorrected" for each in tenant.events("db")), DEADLINE, "an Event to tell of it"
-    )
+    wait_until(lambda: database_comment(tenant, name) == "ours", DEADLINE, "the comment to be corrected")
+    wait_until(lambda: any(each[0] == "DriftCorrected" for each in tenant.events("db")), DEADLINE, "the Event")
 
 
 def test_detect_only_reports_drift_without_correcting_it(tenant: Tenant, name: str) -> None:
@@ -77,7 +75,7 @@ def test_drop_with_lost_response_is_awaited_and_not_repeated(tenant: Tenant, nam
     def is_waiting() -> bool:
         return "a DROP of" in tenant.conditions("warehouse", "wh").get("Ready", {}).get("message", "")
 
-    wait_until(is_waiting, DEADLINE, "the DROP to be waited for", tenant.describe)
+    wait_until(is_waiting, DEADLINE, "the controller to wait for the DROP", tenant.describe)
     assert [each.outcome for each in tenant.emulator.statements(f'DROP WAREHOUSE "{name}"')] == ["ok"]
 
 

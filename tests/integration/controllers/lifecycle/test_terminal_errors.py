@@ -17,7 +17,9 @@ def test_terminal_error_is_not_retried_until_provider_changes(tenant: Tenant, na
     tenant.apply("Warehouse", "beside", spec={"name": f"{name}BESIDE"})
     tenant.wait_ready("warehouse", "beside")
     sent, resyncs = len(tenant.emulator.statements(created)), len(tenant.emulator.statements(observed))
-    wait_until(lambda: len(tenant.emulator.statements(observed)) > resyncs + 2, DEADLINE, "resyncs of what is in order")
+    wait_until(
+        lambda: len(tenant.emulator.statements(observed)) > resyncs + 2, DEADLINE, "resyncs of the healthy resource"
+    )
     assert len(tenant.emulator.statements(created)) == sent
     tenant.emulator.clear_faults()
     tenant.apply_provider("ANNA", allowedNamespaces=[tenant.namespace])

@@ -74,7 +74,7 @@ def test_unmanaged_parameter_survives_create_or_alter(tenant: Tenant, name: str)
         database = tenant.get("database", "db") or {}
         return database.get("status", {}).get("parameters", {}).get("dataRetentionTimeInDays")
 
-    wait_until(lambda: effective() == "3", DEADLINE, "the status to tell what somebody else has set", tenant.describe)
+    wait_until(lambda: effective() == "3", DEADLINE, "the status to show the external change", tenant.describe)
     (row,) = [
         each
         for each in tenant.emulator.sql(f'SHOW PARAMETERS IN DATABASE "{name}"')

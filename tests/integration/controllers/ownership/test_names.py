@@ -37,7 +37,7 @@ def test_names_that_match_same_like_pattern_are_not_confused(tenant: Tenant, nam
         wait_until(
             lambda each=each: (tenant.get("warehouse", each) or {})["status"].get("lastHandledReconcileNow") == "1",  # type: ignore[misc]
             DEADLINE,
-            f"warehouse {each} to be looked at",
+            f"warehouse {each} to be observed",
         )
     assert not tenant.emulator.statements("^(CREATE|ALTER|DROP) WAREHOUSE", since=before)
 

@@ -117,7 +117,7 @@ def test_one_of_ten_resources_owns_database_without_webhook(tenant: Tenant, name
         conditions = {each["metadata"]["name"]: each.get("status", {}).get("conditions", ()) for each in listed}
         return {name: next((c["reason"] for c in conditions[name] if c["type"] == "Ready"), "") for name in names}
 
-    wait_until(lambda: "" not in reasons().values(), DEADLINE, "all to be decided", tenant.describe)
+    wait_until(lambda: "" not in reasons().values(), DEADLINE, "all resources to be reconciled", tenant.describe)
     winners = [each for each, reason in reasons().items() if reason == "Available"]
     losers = [each for each, reason in reasons().items() if reason == "ConflictDetected"]
     assert (len(winners), len(losers)) == (1, 9)

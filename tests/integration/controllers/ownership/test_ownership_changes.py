@@ -148,7 +148,7 @@ def test_controllers_resolve_conflicts_while_webhook_is_unregistered(
     assert sorted(reasons.values()) == ["Available", "ConflictDetected", "ConflictDetected"]
     deployment.register(deployment.replicas[0].url)
     wait_until(
-        lambda: "is owned by" in try_create(tenant, names[3], name, dryRun="All"), DEADLINE, "admission to refuse again"
+        lambda: "is owned by" in try_create(tenant, names[3], name, dryRun="All"), DEADLINE, "admission to deny again"
     )
     assert "is owned by" in try_create(tenant, names[3], name)
     # A conflicting resource can still change fields other than its name, and can be deleted.
@@ -181,7 +181,9 @@ def test_claim_of_resource_denied_by_quota_is_garbage_collected(tenants: TenantP
     tenant.kubectl("create", "quota", "none", f"--hard={kinds}=0")
     try:
         wait_until(
-            lambda: "quota: none" in try_create(tenant, resource, name, dryRun="All"), DEADLINE, "the quota to hold"
+            lambda: "quota: none" in try_create(tenant, resource, name, dryRun="All"),
+            DEADLINE,
+            "the quota to take effect",
         )
         assert "quota: none" in try_create(tenant, resource, name)
     finally:
@@ -275,7 +277,7 @@ def wait_for_single_owner(tenant: Tenant, kind: str, names: list[str]) -> dict[s
         reasons.update({each: tenant.conditions(kind, each).get("Ready", {}).get("reason", "") for each in names})
         return sorted(reasons.values()) == ["Available", *["ConflictDetected"] * (len(names) - 1)]
 
-    wait_until(decided, DEADLINE, "one to own the object", tenant.describe)
+    wait_until(decided, DEADLINE, "one resource to own the object", tenant.describe)
     return reasons
 
 

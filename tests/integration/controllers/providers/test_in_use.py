@@ -47,7 +47,7 @@ def test_namespace_deletion_completes_across_controller_restart(
         wait_until(
             lambda each=each: is_terminating(tenant, *each),  # type: ignore[misc]
             DEADLINE,
-            f"{each} to be on its way out",
+            f"{each} to be terminating",
             tenant.describe,
         )
     for controller in controllers.values():
@@ -96,7 +96,7 @@ def test_switching_secret_removes_protection_from_old_secret(tenant: Tenant) -> 
     tenant.wait_ready("providerconfig", "default")
     tenant.apply_secret("second", PASSWORD)
     tenant.apply_provider("ANNA", credentials={"secretRef": {"name": "second", "key": "password"}})
-    wait_until(lambda: finalizers(tenant, "secret", "second") == [IN_USE], DEADLINE, "the new one to be held")
+    wait_until(lambda: finalizers(tenant, "secret", "second") == [IN_USE], DEADLINE, "the new Secret to be protected")
     assert finalizers(tenant, "secret", "default") == []
 
 
@@ -116,7 +116,7 @@ def test_unprotectable_secret_is_used_and_reported(tenant: Tenant, name: str) ->
     wait_until(
         lambda: "CredentialsHeld" not in tenant.conditions("providerconfig", "default"),
         DEADLINE,
-        "the RoleBinding to be held",
+        "the RoleBinding to be protected",
         tenant.describe,
     )
     assert finalizers(tenant, "rolebinding", "freehold-secrets") == [IN_USE]

@@ -34,7 +34,7 @@ def test_nineteen_hanging_providers_do_not_block_others(
             spec = {"name": f"{name}{number}", "providerRef": {"name": each}, **OBSERVE_ONLY}
             tenant.apply("Warehouse", f"{each}-{number}", spec=spec)
     wait_until(
-        lambda: queue_depth(controllers["account"]) > 0, DEADLINE, "what hangs to have all the workers that it may"
+        lambda: queue_depth(controllers["account"]) > 0, DEADLINE, "the hanging provider to reach its worker limit"
     )
     for number in range(5):
         tenant.apply("Warehouse", f"well{number}", spec={"name": f"{name}{number}"})
@@ -54,7 +54,7 @@ def test_unreachable_account_opens_circuit_until_provider_changes(empty_tenant: 
         empty_tenant.annotate("providerconfig", "default", reconcile_now=str(next(tries)))
         return "CircuitOpen" in empty_tenant.conditions("providerconfig", "default")
 
-    wait_until(is_open, DEADLINE, "the circuit to be open", empty_tenant.describe)
+    wait_until(is_open, DEADLINE, "the circuit breaker to open", empty_tenant.describe)
     conditions = empty_tenant.conditions("providerconfig", "default")
     assert "the latest attempts failed: no log-in to" in conditions["CircuitOpen"]["message"]
     assert conditions["Ready"]["reason"] == "PingFailed"

@@ -61,7 +61,7 @@ def test_missing_key_and_empty_value_are_reported_until_fixed(empty_tenant: Tena
     wait_until(
         lambda: "the value of key password is empty" in ready_message(empty_tenant),
         DEADLINE,
-        "the empty value to be told",
+        "the empty value to be reported",
     )
     assert empty_tenant.emulator.logins("ANNA") == before
     apply_secret_data(empty_tenant, password=PASSWORD.encode())

@@ -53,4 +53,4 @@ def test_each_process_publishes_its_rate_share_in_its_lease(tenant: Tenant) -> N
         ]
         return [DemandReport.model_validate_json(each.annotations[SHARES_ANNOTATION]).equal for each in replicas]
 
-    wait_until(lambda: published_shares() == [FULL_SHARE // 3] * 2, DEADLINE, "equal shares")
+    wait_until(lambda: published_shares() == [FULL_SHARE // 3] * 2, DEADLINE, "equal shares of the rate limit")

@@ -107,7 +107,7 @@ class ClusterTenant:
 
     def wait_deleted(self, path: ResourceType, name: str) -> None:
         """Wait until an object no longer exists."""
-        wait_until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be gone")
+        wait_until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be deleted")
 
     def patch(self, path: ResourceType, name: str, patch: Mapping[str, Any], *, status: bool = False) -> None:
         """Apply a JSON merge patch."""
@@ -152,7 +152,9 @@ class ClusterTenant:
         self.apply(_BINDINGS, self.namespace, spec={"policyName": self.namespace, "validationActions": ["Deny"]})
         probe = ("create", "configmap", "probe", "--dry-run=server", f"--as={user}", f"--namespace={self.namespace}")
         wait_until(
-            lambda: "denied" in self.control_plane.kubectl(*probe, check=False).stderr, DEADLINE, "the policy to hold"
+            lambda: "denied" in self.control_plane.kubectl(*probe, check=False).stderr,
+            DEADLINE,
+            "the policy to take effect",
         )
 
     def wait_for_reason(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:

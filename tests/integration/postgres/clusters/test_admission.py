@@ -24,7 +24,7 @@ from tests.integration.postgres.clusters.tenant import ClusterTenant, condition
 def _assert_admitted(tenant: ClusterTenant, desired: desired.DesiredObject) -> Object:
     """Create an object as a dry run and return it. Assert that no field is pruned and no patch is needed."""
     stored = tenant.runner.run(tenant.kube.create(desired.resource_type, desired.body, tenant.namespace, dry_run=True))
-    assert _contains(stored.spec, desired.body["spec"]), "the schema has pruned a field"
+    assert _contains(stored.spec, desired.body["spec"]), "the API server pruned a field"
     assert build_merge_patch(desired.fields, desired.body, stored) is None
     return stored
 
@@ -71,7 +71,7 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
 SOURCES: Mapping[str, dict[str, Any]] = {
     "a running cluster": {"cluster": {"name": "older"}},
     "a snapshot": {"volumeSnapshot": {"storage": "data"}},
-    "snapshots of data and log": {"volumeSnapshot": {"storage": "data", "walStorage": "log"}},
+    "data and WAL snapshots": {"volumeSnapshot": {"storage": "data", "walStorage": "log"}},
     "an archive": {"objectStorage": {"serverName": "older"}},
     **{
         f"an archive up to a {type_}": {

@@ -79,7 +79,9 @@ def test_two_replicas_split_clusters_and_survivor_takes_over(
     second.start()
     try:
         wait_until(
-            lambda: len(second_replica_shards()) == SHARD_COUNT // 2, DEADLINE, "the second member to have its half"
+            lambda: len(second_replica_shards()) == SHARD_COUNT // 2,
+            DEADLINE,
+            "the second replica to hold half of the shards",
         )
         shards, names = second_replica_shards(), (f"orders{number}" for number in count())
         moves = next(name for name in names if default_shard(Key(CLUSTERS.kind, tenant.namespace, name)) in shards)
@@ -87,7 +89,7 @@ def test_two_replicas_split_clusters_and_survivor_takes_over(
         tenant.apply_class()
         for name in (moves, stays):
             tenant.apply_cluster(name)
-        wait_until(lambda: bool(creators(moves) and creators(stays)), DEADLINE, "both clusters to be made")
+        wait_until(lambda: bool(creators(moves) and creators(stays)), DEADLINE, "both clusters to be created")
         before = fingerprint(moves), fingerprint(stays)
     finally:
         second.kill()

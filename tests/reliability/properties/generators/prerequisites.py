@@ -28,9 +28,9 @@ _TWIN_SUFFIX = ' it\'s "a.b", $$; -- \\ é'
 ACCOUNTS = tuple(SeedAccount.model_validate(each) for each in _DATA["accounts"])
 STATEMENTS: Sequence[str] = _DATA["statements"]
 ONLY_SET = frozenset(_DATA["onlySet"])
-UNOBSERVED_FIELDS = frozenset(_DATA["untold"])
+UNOBSERVED_FIELDS = frozenset(_DATA["unobserved"])
 SECRETS = {
-    "texts": {"tame": "Correct-Horse-1", "hostile": f"Correct-Horse-2{_TWIN_SUFFIX}"},
+    "texts": {"benign": "Correct-Horse-1", "hostile": f"Correct-Horse-2{_TWIN_SUFFIX}"},
     "keys": dict(zip(("one", "other"), _DATA["values"]["rsaPublicKeyValue"], strict=True)),
 }
 
@@ -52,7 +52,7 @@ def declared_resources(kind: str) -> Mapping[str, SpecTree]:
 
 def base_specs(kind: str, wanted: Sequence[str]) -> list[SpecTree]:
     """Return the base specs for an initial spec, preferring those that have the last wanted field."""
-    specs = [_patched(sample_fields(kind), each) for each in _DATA["beginnings"].get(kind, [{}])]
+    specs = [_patched(sample_fields(kind), each) for each in _DATA["baseSpecs"].get(kind, [{}])]
     return [each for each in specs if each.keys() & {wanted[-1], f"{wanted[-1]}Ref"}] or specs
 
 
@@ -131,7 +131,7 @@ def may_differ(difference: str) -> bool:
 
 def expected_rejection(message: str) -> str | None:
     """Return the known reason why a valid spec was rejected, or None if the rejection is unexpected."""
-    known: Mapping[str, list[str]] = _DATA["refusals"]
+    known: Mapping[str, list[str]] = _DATA["rejections"]
     return next(
         (reason for reason, patterns in known.items() for each in patterns if re.search(each, message, re.DOTALL)), None
     )

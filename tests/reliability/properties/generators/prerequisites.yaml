@@ -1,4 +1,4 @@
-# What a spec can't tell by itself: what the account has beside the objects of the samples, and what fits in with it.
+# Data that cannot be derived from a CRD: the account's objects besides the samples, and values that are valid for them.
 
 accounts:
   - peers: [ACME.PARTNER, ACME.VAULT]
@@ -32,7 +32,7 @@ accounts:
       - ALTER DATABASE PRICES ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK
   - {organization: ACME, name: VAULT, locator: FH00004, edition: BUSINESS_CRITICAL, peers: [FREEHOLD.DEVSTACK]}
 
-# Run once the samples and their twins are there.
+# Statements to run after the samples and their twins are created.
 statements:
   - ALTER USER LOADER SET EMAIL = 'loader@example.com'
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
@@ -43,7 +43,7 @@ statements:
   - ALTER SCHEMA SALES.RAW DISABLE MANAGED ACCESS
   - ALTER STORAGE INTEGRATION LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
 
-# What a twin has otherwise than its sample, beside its name; null takes a field out.
+# Fields in which a twin differs from its sample, besides the name. Null removes a field.
 twins:
   Schema: {managedAccess: null}
   Table: {constraints: null}
@@ -53,8 +53,8 @@ twins:
   View: {secure: true}
   Warehouse: {name: "IT'S \"A.B\", $$; -- \\ É"}
 
-# Likewise, the specs that edits begin with, where no single edit leads from the sample to all that a kind has.
-beginnings:
+# Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
+baseSpecs:
   ExternalStage:
     - {}
     - {storageIntegrationRef: null}
@@ -101,9 +101,9 @@ beginnings:
     - {<<: *bare, warehouseType: INTERACTIVE, tables: [SALES.RAW.OTHER], fallbackWarehouseRef: {name: loading}}
     - {warehouseType: SNOWPARK-OPTIMIZED, warehouseSize: LARGE, resourceConstraint: MEMORY_1X}
 
-# What is drawn in a place, by the end of `<Kind>.<path>`; the first that fits counts. Of a list: its items.
+# Values to draw, by suffix of `<Kind>.<path>`. The first match applies. For a list, these are its items.
 values:
-  # What the account provides.
+  # Objects that the account provides.
   aggregationPolicy.policy: *in_schema
   artifactRepository: *in_schema
   catalog: &stored [OTHER, "it's \"a.b\", $$; -- \\ é"]
@@ -119,7 +119,7 @@ values:
   successIntegrationName: *stored
   Warehouse.tables: *in_schema
 
-  # Names of what is there.
+  # Names of existing objects.
   accounts: &accounts [ACME.PARTNER, acme.vault]
   accountIdentifier: *accounts
   asReplicaOf: [ACME.PARTNER.PRICES]
@@ -159,7 +159,7 @@ values:
   foreignKey.columns: [ID]
   referencesColumns: [ID]
 
-  # Code, which has to fit types and columns.
+  # Code that must match the types and columns.
   clusterBy: [ID, "substr(CUSTOMER, 1, 2)", "CUSTOMER || 'it''s, ('"]
   constraints.check: [ID > 0, "CUSTOMER <> 'it''s; )'"]
   FunctionJavascript.name: [f, $_é]
@@ -176,7 +176,7 @@ values:
   View.statement: ["SELECT 'it''s; --' AS REGION, $$ ' $$ AS \"a;b\" -- '", "/* AS */ select 'x' REGION, 'y' B;"]
   when: ["SYSTEM$STREAM_HAS_DATA('SALES.RAW.CHANGES')", "'it''s' = $$;$$ -- '"]
 
-  # What Snowflake alone checks.
+  # Values that only Snowflake validates.
   defaultDDLCollation: &collations ["", en-ci, DE-ai]
   collate: *collations
   arn: ["arn:aws:iam::123456789012:role/a", "arn:aws:iam::123456789012:user/b"]
@@ -194,11 +194,11 @@ values:
   startTimestamp: [IMMEDIATELY, 2031-01-01 00:00]
   endTimestamp: [2032-01-01 00:00, 2033-06-30 12:30]
 
-# Fields that needn't be changed and removed, since rules of their kinds leave next to no way to.
+# Fields that are only set, because the rules of their kinds rarely allow a change or removal.
 onlySet: [FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
 
-# Fields that are looked for, and whose values Snowflake doesn't tell.
-untold:
+# Fields whose values Snowflake does not return.
+unobserved:
   - ExternalStage.credentials
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior
@@ -208,51 +208,51 @@ untold:
   - Streamlit.from
   - User.password
 
-# What somebody else does where a condition has these words.
+# Statements that an administrator runs if a condition contains the given text.
 remedies:
   can't have the share before it has a database: GRANT USAGE ON DATABASE SALES TO SHARE {name}
 
-# How an object with a past may differ from a new one of the same spec.
+# Allowed differences between an altered object and a new object with the same spec.
 differences:
-  # Snowflake makes one up for each integration.
+  # Snowflake generates one for each integration.
   - ^StorageIntegrationAWS.storageAWSExternalID is \w+_SFCRole=.*, in a new object \w+_SFCRole=
-  # No reset makes a warehouse run for ever, as a new interactive one does.
+  # A new interactive warehouse never suspends, and no reset restores that.
   - ^Warehouse.autoSuspend is 86400, in a new object 0
-  # Nor does a new interactive one start by itself.
+  # A new interactive warehouse does not resume automatically.
   - ^Warehouse.autoResume is True, in a new object False
-  # One that becomes adaptive has them from its size and clusters.
+  # A warehouse that becomes adaptive derives these from its size and clusters.
   - ^Warehouse.(maxQueryPerformanceLevel|queryThroughputMultiplier) is \w+, in a new
-  # An adaptive one has no size to keep.
+  # An adaptive warehouse has no size.
   - ^Warehouse.warehouseSize is \w+, before its removal UNKNOWN
-  # Snowflake turns acceleration on for some warehouses, when they are created and never later.
+  # Snowflake enables acceleration for some warehouses, but only at creation.
   - ^Warehouse.enableQueryAcceleration is \w+, in a new
   - ^Warehouse.queryAccelerationMaxScaleFactor is [28], in a new object [28]$
-  # With a final slash or without, it is the same place.
+  # A trailing slash does not change the location.
   - ^ExternalStage.url is (\S+?)/*, in a new object \1/*$
-  # Only CREATE takes the user's name for it.
+  # Only CREATE defaults it to the user's name.
   - ^User.displayName is , in a new
-  # The time of the last refresh, and a topic, which nothing takes away.
+  # The time of the last refresh, and a topic, which cannot be unset.
   - ^\w+Stage.directory is .*('ENABLE'. '\w+').*, in a new object .*\1
-  # Snowflake suspends a task that is taken out of its graph.
+  # Snowflake suspends a task that is removed from its graph.
   - ^Task.suspend is suspended, before its removal started
-  # IMMEDIATELY, on the day that the clock begins with.
+  # IMMEDIATELY resolves to the clock's start date.
   - ^ResourceMonitor.startTimestamp is 2027-01-15 .*, in a new object 2027-01-15
-  # Columns keep their names; not their comments and policies.
+  # Columns keep their names, but not their comments and policies.
   - ^View.columns is (?!.*(masking=Policy|comment=(?!''))).*, in a new
-  # An app that was made the legacy way stays one.
+  # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
-  # The new one has got no database.
+  # The new object has no database.
   - ^Share.accounts is frozenset\(\), in a new object can't have
 
-# Refusals that are right although the spec is valid, by why; each is searched for in `<Kind> <reason>: <message> in
-# <spec>`. They end a life, which then doesn't count.
-refusals:
-  people's code doesn't fit its types or columns:
+# Expected rejections of valid specs, by cause. Each pattern is searched for in `<Kind> <reason>: <message> in <spec>`.
+# A rejection ends the lifecycle, which is then not counted.
+rejections:
+  user code does not match its types or columns:
     - ^(Function\w+|\w+Policy|Table|View) .* Snowflake says (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^Table .* Virtual column \w+ can't be in a clustering key
     - does not match with masking policy data type
     - ^(Table|View) .* duplicate column name
-  it doesn't fit in with another object:
+  conflict with another object:
     - can have only one masking policy per data type
     - is not an allowed value of tag
     - does not currently have a database
@@ -263,7 +263,7 @@ refusals:
     - ^GrantOwnership (?!.*'currentGrantsBehavior').* Snowflake says 003036
     - ^MaskingPolicyApplication .* invalid identifier '(REGION|CUSTOMER)'
     - ^Grant\w+ \w+. grant IMPORTED PRIVILEGES ON DATABASE "SALES
-    - ^TagAssociation .* Snowflake says 002003 (?!.*Tag ')  # an edit has left the name with another type
+    - ^TagAssociation .* Snowflake says 002003 (?!.*Tag ')  # an edit changed the type but not the name
     - ^(Table|View) .* is already an argument of a (masking|row access) policy
     - roles would form a cycle
     - is not allowed by integration
@@ -273,10 +273,10 @@ refusals:
     - ^StreamOnTable .* (Time travel data is not available|Change tracking is not enabled)
   the installation allows no privileged roles:
     - ^GrantPrivilegesToAccountRole PrivilegedRoleNotAllowed. (IMPERSONATE|MODIFY PROGRAMMATIC [A-Z ]+) ON USER,
-  what it names lies in the other schema:
+  the referenced object is in the other schema:
     - ^StreamOnTable .* Table 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to one beside it)
-  it doesn't fit in with a value that the spec leaves alone:
+  conflict with an unmanaged value:
     - it could be redefined in place if the manifest said (volatility|nullInputBehavior|isAggregate|memoizable)
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
@@ -286,7 +286,7 @@ refusals:
     - ^\w+Stage ImmutableField.* directory is .*AUTO_REFRESH
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
-  the declaration leaves it to Snowflake:
+  only Snowflake validates it:
     - ^InternalStage .* REFRESH_ON_CREATE doesn't fit
     - ^Database .* Unsupported feature 'FAILOVER'
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'

@@ -43,7 +43,7 @@ class CelRule:
         return "oldSelf" in self.text
 
     def holds(self, value: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> bool:
-        """Return True if the rule allows a value or change. As in the API server, an evaluation error fails the rule."""
+        """Return True if the rule allows a value or change. An evaluation error fails it, as in Kubernetes."""
         if self.is_transition and before is None:
             return True
         bindings = {"self": self._select_fields(value), "oldSelf": self._select_fields(before or {})}

@@ -18,7 +18,7 @@ from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 NONE = timedelta(0)
 UNKNOWN = {"attempt": 1, "since": "2026-11-30T12:00:00Z", "outcome": "sent"}
-EVIDENCE = {"how": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
+PROOF = {"how": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
 INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
 
 
@@ -76,7 +76,7 @@ async def test_claim_no_longer_needed_by_holder_is_deleted(change: dict[str, Any
     assert not env.claims
 
 
-@pytest.mark.parametrize("part", [{"evidence": EVIDENCE}, {"mark": UNKNOWN}, {"intent": INTENT}])
+@pytest.mark.parametrize("part", [{"evidence": PROOF}, {"mark": UNKNOWN}, {"intent": INTENT}])
 async def test_claim_that_may_own_object_is_not_read(part: dict[str, Any]) -> None:
     env = await env_with_claim(**part)
     env.kube.remove(env.path, "x", "n")
@@ -91,7 +91,7 @@ async def test_claim_that_gained_ownership_since_listing_is_kept() -> None:
     env.kube.advance(GRACE_PERIOD)
     (claim,) = env.claims
     env.kube.before_request = lambda verb, plural, _name: (
-        claim.update(evidence=EVIDENCE) if (verb, plural) == ("get", "claims") else None
+        claim.update(evidence=PROOF) if (verb, plural) == ("get", "claims") else None
     )
     await collect(env)
     assert env.claims
@@ -162,7 +162,7 @@ def resource(name: str, **spec: Any) -> Object:
 
 
 async def test_unclaimed_resources_and_orphaned_claims_are_counted_by_kind() -> None:
-    env = await env_with_claim(evidence=EVIDENCE)
+    env = await env_with_claim(evidence=PROOF)
     env.new_reconciler()
     env.sync_claim_index()
     observing = resource("watching", managementPolicies={"observeOnly": True})
@@ -190,14 +190,14 @@ async def test_claims_of_another_installation_are_neither_counted_nor_deleted() 
 
 
 async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
-    env = await env_with_claim(evidence=EVIDENCE)
+    env = await env_with_claim(evidence=PROOF)
     env.new_reconciler()
     env.sync_claim_index()
     assert compute_claim_stats(env.claim_index, {"Database": []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
 
 async def test_metrics_are_exported_only_while_collector_runs() -> None:
-    env = await env_with_claim(evidence=EVIDENCE)
+    env = await env_with_claim(evidence=PROOF)
     reconciler = env.new_reconciler()
     env.sync_claim_index()
     collector = asyncio.create_task(run_claim_gc(reconciler._deps, NONE))

@@ -50,13 +50,13 @@ def with_transfer_annotation(to: str) -> Object:
 
 CHANGES = [
     # id, before, after, enqueues
-    ("it appears", None, resource(DATABASE), True),
-    ("it goes", resource(DATABASE), None, True),
-    ("it becomes ready", resource(DATABASE, ready="False"), resource(DATABASE), True),
-    ("its spec changes", resource(DATABASE), resource(DATABASE, generation=2), True),
-    ("its account is proven", resource(DATABASE), resource(DATABASE, account={"key": "R.A"}), True),
-    ("it is to be handed over", resource(DATABASE), with_transfer_annotation("m/y"), True),
-    ("something else of its status changes", resource(DATABASE), resource(DATABASE, showOutput={"a": "b"}), False),
+    ("created", None, resource(DATABASE), True),
+    ("deleted", resource(DATABASE), None, True),
+    ("becomes ready", resource(DATABASE, ready="False"), resource(DATABASE), True),
+    ("spec changed", resource(DATABASE), resource(DATABASE, generation=2), True),
+    ("account verified", resource(DATABASE), resource(DATABASE, account={"key": "R.A"}), True),
+    ("transfer requested", resource(DATABASE), with_transfer_annotation("m/y"), True),
+    ("other status change", resource(DATABASE), resource(DATABASE, showOutput={"a": "b"}), False),
 ]
 
 

@@ -50,26 +50,26 @@ NOT_READY_NOT_SYNCED = {READY: "False", SYNCED: "False"}
 
 BLOCKED_CASES = [
     # id, resource, blocked result, expected condition statuses
-    ("an error", HEALTHY, Blocked(Reason.TERMINAL_ERROR, "m"), {**NOT_READY_NOT_SYNCED, STALLED: "True"}),
-    ("an error that may go", HEALTHY, Blocked(Reason.RECONCILE_ERROR, "m"), NOT_READY_NOT_SYNCED),
-    ("an error that may go soon", HEALTHY, Blocked(Reason.NOT_VISIBLE, "m", retryable=True), NOT_READY_NOT_SYNCED),
+    ("terminal error", HEALTHY, Blocked(Reason.TERMINAL_ERROR, "m"), {**NOT_READY_NOT_SYNCED, STALLED: "True"}),
+    ("retryable error", HEALTHY, Blocked(Reason.RECONCILE_ERROR, "m"), NOT_READY_NOT_SYNCED),
+    ("short-lived retryable error", HEALTHY, Blocked(Reason.NOT_VISIBLE, "m", retryable=True), NOT_READY_NOT_SYNCED),
     (
-        "an outage",
+        "outage",
         HEALTHY,
         Blocked(Reason.RECONCILE_ERROR, "m", keeps_ready=True),
         {READY: "True", SYNCED: "False", DRIFT_DETECTED: "True"},
     ),
-    ("an outage at first", FRESH, Blocked(Reason.RECONCILE_ERROR, "m", keeps_ready=True), NOT_READY_NOT_SYNCED),
+    ("outage on first reconcile", FRESH, Blocked(Reason.RECONCILE_ERROR, "m", keeps_ready=True), NOT_READY_NOT_SYNCED),
     (
-        "an outage when the spec has changed",
+        "outage after spec change",
         CHANGED,
         Blocked(Reason.RECONCILE_ERROR, "m", keeps_ready=True),
         NOT_READY_NOT_SYNCED,
     ),
     ("paused", CHANGED, Blocked(Reason.RECONCILE_PAUSED, "m"), {READY: "True", SYNCED: "False"}),
-    ("paused at first", FRESH, Blocked(Reason.RECONCILE_PAUSED, "m"), NOT_READY_NOT_SYNCED),
-    ("only observed", HEALTHY, Blocked(Reason.OBSERVE_ONLY, "m"), {READY: "False", SYNCED: "True"}),
-    ("an heir that waits", FRESH, Blocked(Reason.AWAITING_HAND_OVER, "m"), NOT_READY_NOT_SYNCED),
+    ("paused on first reconcile", FRESH, Blocked(Reason.RECONCILE_PAUSED, "m"), NOT_READY_NOT_SYNCED),
+    ("observe-only", HEALTHY, Blocked(Reason.OBSERVE_ONLY, "m"), {READY: "False", SYNCED: "True"}),
+    ("waiting transfer target", FRESH, Blocked(Reason.AWAITING_HAND_OVER, "m"), NOT_READY_NOT_SYNCED),
     (
         "not converging",
         HEALTHY,

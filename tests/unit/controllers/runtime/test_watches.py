@@ -36,7 +36,7 @@ def reconciled(**spec: Any) -> Object:
             None,
             thing({**OBSERVED, "conditions": [{"type": "Ready", "status": "False"}]}),
             Priority.RETRY,
-            id="not ready when we start",
+            id="not ready at startup",
         ),
         pytest.param(
             None,
@@ -44,10 +44,10 @@ def reconciled(**spec: Any) -> Object:
                 {**OBSERVED, "conditions": [{"type": "Ready", "status": "True"}, {"type": "Synced", "status": "False"}]}
             ),
             Priority.RETRY,
-            id="ready, but waiting when we start",
+            id="ready but waiting at startup",
         ),
         pytest.param(
-            None, thing(OBSERVED, annotations=RECONCILE_NOW), Priority.RETRY, id="asked for while we were away"
+            None, thing(OBSERVED, annotations=RECONCILE_NOW), Priority.RETRY, id="reconcile requested before startup"
         ),
         pytest.param(
             None,
@@ -56,25 +56,31 @@ def reconciled(**spec: Any) -> Object:
             id="answered",
         ),
         pytest.param(
-            None, Object({**thing(OBSERVED).raw, "kind": "ProviderConfig"}), Priority.RETRY, id="needed by all"
+            None,
+            Object({**thing(OBSERVED).raw, "kind": "ProviderConfig"}),
+            Priority.RETRY,
+            id="needed by all resources",
         ),
         pytest.param(
             None, Object({**thing(OBSERVED).raw, "kind": "FieldExport"}), Priority.RETRY, id="exports a value"
         ),
-        pytest.param(None, reconciled(password={"name": "s", "key": "k"}), Priority.RETRY, id="names a Secret"),
+        pytest.param(None, reconciled(password={"name": "s", "key": "k"}), Priority.RETRY, id="references a Secret"),
         pytest.param(
-            None, reconciled(a=[{"b": {"name": "s", "key": "k"}}]), Priority.RETRY, id="names one deep inside"
+            None,
+            reconciled(a=[{"b": {"name": "s", "key": "k"}}]),
+            Priority.RETRY,
+            id="references a Secret in a nested field",
         ),
-        pytest.param(None, reconciled(databaseRef={"name": "d"}), Priority.RESYNC, id="names a resource"),
-        pytest.param(None, thing(OBSERVED), Priority.RESYNC, id="known already when we start"),
-        pytest.param(None, thing(OBSERVED, generation=2), Priority.CHANGE, id="changed while we were away"),
-        pytest.param(None, thing(OBSERVED, **BEING_DELETED), Priority.DELETION, id="deleted while we were away"),
+        pytest.param(None, reconciled(databaseRef={"name": "d"}), Priority.RESYNC, id="references a resource"),
+        pytest.param(None, thing(OBSERVED), Priority.RESYNC, id="known at startup"),
+        pytest.param(None, thing(OBSERVED, generation=2), Priority.CHANGE, id="changed while disconnected"),
+        pytest.param(None, thing(OBSERVED, **BEING_DELETED), Priority.DELETION, id="deleted while disconnected"),
         pytest.param(thing(), thing(generation=2), Priority.CHANGE, id="spec"),
         pytest.param(thing(), thing(OBSERVED), None, id="status"),
         pytest.param(thing(), thing(finalizers=["freehold.dev/claim"]), None, id="finalizer"),
         pytest.param(thing(), thing(labels={"team": "x"}), None, id="label"),
-        pytest.param(thing(), thing(annotations={"other.dev/x": "y"}), None, id="somebody else's annotation"),
-        pytest.param(thing(), thing(annotations={"freehold.dev/x": "y"}), Priority.CHANGE, id="our annotation"),
+        pytest.param(thing(), thing(annotations={"other.dev/x": "y"}), None, id="foreign annotation"),
+        pytest.param(thing(), thing(annotations={"freehold.dev/x": "y"}), Priority.CHANGE, id="Freehold annotation"),
         pytest.param(thing(), thing(**BEING_DELETED), Priority.DELETION, id="deletion"),
         pytest.param(
             thing(**BEING_DELETED),

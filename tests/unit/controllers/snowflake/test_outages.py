@@ -76,7 +76,7 @@ class FlakyAccount(SnowflakeClient):
     async def _open_session(self, _settings: ConnectionSettings) -> Session:
         self.logins += 1
         if not self.up:
-            raise Unreachable("no log-in to h:443", error_class=ErrorClass.TRANSIENT)
+            raise Unreachable("cannot reach h:443", error_class=ErrorClass.TRANSIENT)
         connection = SimpleNamespace(lost=False, execute=self._respond, close=self._close)
         return cast("Session", SimpleNamespace(connection=connection))
 

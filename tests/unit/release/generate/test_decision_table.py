@@ -59,7 +59,7 @@ def _merged(one: Mapping[str, Any], other: Mapping[str, Any]) -> Mapping[str, An
 
 
 STAYING = list(cases(RECONCILE_CASES))
-GOING = list(cases(DELETION_CASES))
+DELETION_ROWS = list(cases(DELETION_CASES))
 
 
 def is_owned(inputs: ReconcileInput, state: ObservedState | None) -> bool:
@@ -76,7 +76,7 @@ def test_only_owned_objects_are_altered_or_dropped() -> None:
     for inputs, state in STAYING:
         if isinstance(decide(inputs, state), Update | Recreate):
             assert is_owned(inputs, state)
-    for inputs, state in GOING:
+    for inputs, state in DELETION_ROWS:
         if isinstance(decide_deletion(inputs, state), Drop):
             assert is_owned(inputs, state)
 
@@ -126,7 +126,7 @@ def test_ownership_is_recorded_only_by_adoption_or_matching_attempt() -> None:
 
 
 def test_retained_object_is_never_dropped() -> None:
-    for inputs, state in GOING:
+    for inputs, state in DELETION_ROWS:
         decision = decide_deletion(inputs, state)
         options = (
             inputs.abandoned,
@@ -142,7 +142,7 @@ def test_retained_object_is_never_dropped() -> None:
 
 
 def test_owned_claim_is_transferred_only_to_ready_target_and_never_released() -> None:
-    for inputs, state in GOING:
+    for inputs, state in DELETION_ROWS:
         decision = decide_deletion(inputs, state)
         assert not isinstance(decision, TransferClaim) or (
             isinstance(inputs.transfer_target, TransferTarget) and inputs.transfer_target.ready
@@ -152,7 +152,7 @@ def test_owned_claim_is_transferred_only_to_ready_target_and_never_released() ->
 
 
 def test_claim_is_released_only_if_object_is_retained_or_proved_absent() -> None:
-    for inputs, state in GOING:
+    for inputs, state in DELETION_ROWS:
         decision = decide_deletion(inputs, state)
         if isinstance(decision, Release) and is_owned(inputs, state):
             assert decision.retained
@@ -162,7 +162,7 @@ def test_claim_is_released_only_if_object_is_retained_or_proved_absent() -> None
 
 @pytest.mark.parametrize("deleting", [False, True])
 def test_in_flight_drop_blocks_all_actions_on_owned_object(deleting: bool) -> None:
-    for inputs, state in GOING if deleting else STAYING:
+    for inputs, state in DELETION_ROWS if deleting else STAYING:
         if inputs.claim is None or inputs.claim.evidence is None:
             continue
         decision = (decide_deletion if deleting else decide)(replace(inputs, in_flight="DROP"), state)

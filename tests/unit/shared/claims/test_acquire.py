@@ -533,9 +533,7 @@ async def test_claim_left_by_failed_rollback_is_free_after_grace_period(kube: Me
         if verb == "delete":
             raise Unavailable(0, "", "no answer")
         if (verb, name) == ("create", second.hash):
-            raise AlreadyExists(
-                409, "AlreadyExists", "taken since it was looked at, and given back before the next look"
-            )
+            raise AlreadyExists(409, "AlreadyExists", "created after the read, and deleted before the next read")
 
     kube.before_request = fail
     assert isinstance(

@@ -74,7 +74,7 @@ def plan(cluster: CliCluster, folder: Path, *manifests: dict[str, Any]) -> tuple
     file.write_text(yaml.safe_dump_all(manifests))
     before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
     result = cluster.run("plan", "-f", str(file), "--output=json")
-    assert (cluster.kube.objects, cluster.kube.writes) == before, "a plan has written to the cluster"
+    assert (cluster.kube.objects, cluster.kube.writes) == before, "plan wrote to the cluster"
     return orjson.loads(result.stdout), result.exit_code
 
 

@@ -294,7 +294,7 @@ async def test_watch_yields_events_until_server_ends_it(kube: KubeClient, script
         (watch_response(hold=True), errors.Unavailable),
         (disconnect, errors.Unavailable),
     ],
-    ids=["ERROR event", "HTTP 410", "torn line", "silence", "cut"],
+    ids=["ERROR event", "HTTP 410", "truncated line", "silence", "cut"],
 )
 async def test_broken_watch_raises_error(
     kube: KubeClient, script: Script, response: Responder, expected: type[errors.ApiError]

@@ -117,7 +117,7 @@ async def test_expired_version_triggers_relist_and_reports_differences(
         disconnect,
         error_response(500, "InternalError"),
     ],
-    ids=["torn line", "silence", "cut", "500"],
+    ids=["truncated line", "silence", "cut", "500"],
 )
 async def test_broken_watch_resumes_without_relist(kube: KubeClient, script: Script, broken: Responder) -> None:
     script.then(list_response(version="1"), broken, watch_response(("ADDED", secret("a", "2")), hold=True))

@@ -64,7 +64,7 @@ def statement(second: int, epoch: int) -> JournalEntry:
         (5, [(6, 2), (7, 1)], [7]),
         (5, [(6, 3)], [6]),
     ],
-    ids=["in time", "after the Lease", "after the release", "after the next holder", "by nobody"],
+    ids=["in time", "after the Lease", "after the release", "after the next holder", "no holder"],
 )
 def test_checker_reports_statements_sent_without_shard_ownership(
     taken_at: int, journal: list[tuple[int, int]], expected: list[int]

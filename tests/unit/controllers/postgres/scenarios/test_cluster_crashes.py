@@ -43,7 +43,7 @@ SCENARIOS: Mapping[str, tuple[UserAction, ...]] = {
 """User actions in order. The fault is injected after the last action."""
 
 FAULTS: Mapping[str, tuple[BaseException, bool]] = {
-    "death after": (ControllerKilled(), True),
+    "crash after": (ControllerKilled(), True),
     "conflict": (Conflict(409, "Conflict", "it has been modified"), False),
 }
 """A crash before a write is equivalent to a crash after the previous write."""
@@ -70,7 +70,7 @@ def _final_state(world: PostgresWorld) -> object:
             name: [owner["kind"] for owner in each.metadata["ownerReferences"]] for name, each in children.items()
         },
         "proofs": [(each["how"], each["uid"] == children[CLUSTER].uid) for each in proofs],
-        "made and deleted": sorted(write[:2] for write in world.api.writes if write[0] in ("create", "delete")),
+        "create and delete": sorted(write[:2] for write in world.api.writes if write[0] in ("create", "delete")),
         "warnings": world.warnings,
     }
 

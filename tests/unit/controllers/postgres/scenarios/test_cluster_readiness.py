@@ -31,7 +31,7 @@ async def test_read_only_endpoint_targets_standbys_and_ignores_cnpg_read_service
 
 CHANGES: Mapping[str, Callable[[PostgresWorld], None]] = {
     "a parameter": lambda world: world.declare(postgresqlConfig={"work_mem": "8MB"}),
-    "a server more": lambda world: world.declare(instances=3),
+    "one more instance": lambda world: world.declare(instances=3),
     "a minor version": lambda world: world.declare(postgresVersion="18.2"),
     "larger volumes": lambda world: world.declare(storage="60Gi"),
     "a restart": lambda world: annotate(world, {RESTART_ANNOTATION: "now"}),

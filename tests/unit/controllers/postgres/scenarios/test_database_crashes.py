@@ -84,4 +84,4 @@ async def test_crash_between_any_two_writes_does_not_change_final_state(scenario
     writes, expected = await _run_scenario(scenario, None)
     assert writes
     for crash_at in range(writes):
-        assert (await _run_scenario(scenario, crash_at))[1] == expected, f"died before write {crash_at}"
+        assert (await _run_scenario(scenario, crash_at))[1] == expected, f"crashed before write {crash_at}"

@@ -75,7 +75,7 @@ def controller() -> Iterator[SimulatedController]:
 @pytest.mark.parametrize(
     ("tenant", "priority"),
     [("other", Priority.CHANGE), ("busy", Priority.CHANGE), ("other", Priority.CREATION)],
-    ids=["another's edit", "its own edit", "another's new resource"],
+    ids=["edit by another tenant", "edit by the same tenant", "new resource of another tenant"],
 )
 def test_new_work_finishes_within_a_second_behind_10000_resyncs_and_5000_creates(
     controller: SimulatedController, tenant: str, priority: Priority

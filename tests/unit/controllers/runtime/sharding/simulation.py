@@ -206,7 +206,7 @@ class ShardingSimulation:
                 each.running.result()
         self._replicas = self.replicas
         active = [each.active_shards for each in self._replicas]
-        assert sum(map(len, active)) == len(frozenset().union(*active)), "two act on one partition"
+        assert sum(map(len, active)) == len(frozenset().union(*active)), "two replicas act on one shard"
         for each in self._replicas:
             if self.watching and not each.link.cut:
                 each.watch(self.kube.objects)

@@ -140,10 +140,10 @@ def test_slow_replica_keeps_working_despite_write_conflicts(simulation: Sharding
 @pytest.mark.parametrize(
     "delays",
     [
-        pytest.param({"list": LEASE_SECONDS}, id="Leases can't be read"),
-        pytest.param({"search": LEASE_SECONDS}, id="other releases can't be looked for"),
-        pytest.param({"list": 4, "replace": 0.8}, id="the assignment is written late"),
-        pytest.param({"list": 4, "replace": 2, "get": 2}, id="renewals are answered late"),
+        pytest.param({"list": LEASE_SECONDS}, id="listing Leases fails"),
+        pytest.param({"search": LEASE_SECONDS}, id="listing other releases fails"),
+        pytest.param({"list": 4, "replace": 0.8}, id="delayed assignment write"),
+        pytest.param({"list": 4, "replace": 2, "get": 2}, id="delayed renewal responses"),
     ],
 )
 def test_replica_that_renews_but_cannot_rebalance_yields_its_shards(

@@ -48,7 +48,7 @@ async def test_overlapping_installation_is_reported(kube: MemoryKube, namespaces
         (cluster_with_lease(watches="", holderIdentity=""), set()),
         (cluster_with_lease("freehold"), set()),
     ],
-    ids=["nobody", "elsewhere", "given up", "our own"],
+    ids=["nobody", "elsewhere", "released", "same release"],
 )
 async def test_disjoint_or_inactive_installation_is_ignored(kube: MemoryKube, namespaces: set[str]) -> None:
     assert await OverlappingInstallations(kube, "freehold", NAME, namespaces).find_overlap() is None

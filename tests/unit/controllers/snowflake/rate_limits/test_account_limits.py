@@ -63,7 +63,7 @@ def limits_with_rate(rate: int) -> RateLimits:
         ),
         ([(None, config("a", ACCOUNT_A, 0))], {}),
     ],
-    ids=["not verified", "one", "the smallest of two", "changed", "moved", "gone", "one of two gone", "unreadable"],
+    ids=["not verified", "one", "smaller of two", "changed", "moved", "gone", "one of two deleted", "unreadable"],
 )
 def test_account_limits_follow_provider_configs(
     changes: list[tuple[Object | None, Object | None]], limits: Mapping[str, RateLimits]

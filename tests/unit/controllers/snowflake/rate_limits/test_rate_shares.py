@@ -186,8 +186,8 @@ async def test_reacquired_lease_starts_without_share() -> None:
 async def test_leases_without_valid_shares_are_ignored() -> None:
     env = SharingEnv()
     replica = await env.start_replica("a")
-    for name, annotations in (("turn", {}), ("odd", {SHARES_ANNOTATION: "?"})):
-        env.kube.put(LEASES, name, "freehold", metadata={"annotations": annotations}, spec={"holderIdentity": "them"})
+    for name, values in (("lock", {}), ("odd", {SHARES_ANNOTATION: "?"})):
+        env.kube.put(LEASES, name, "freehold", metadata={"annotations": values}, spec={"holderIdentity": "them"})
     for _ in range(2):
         await replica.sync_cache()
         await replica.renew()

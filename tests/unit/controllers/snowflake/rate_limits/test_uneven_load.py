@@ -124,7 +124,7 @@ async def measure(load: Load, seed: int) -> LoadSimulation:
         Load(DEFAULT_ACCOUNT_RATE_LIMIT, 1, 1, 10),
         Load(DEFAULT_ACCOUNT_RATE_LIMIT, 1, 5, 5),
     ],
-    ids=["three busy", "one seldom", "five quiet"],
+    ids=["three busy", "one occasional", "five quiet"],
 )
 def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait(load: Load, seed: int) -> None:
     with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:

@@ -116,37 +116,41 @@ def test_object_store_is_configured_for_restore_without_archiving() -> None:
 
 
 INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]] = {
-    "switchover alone": ({}, {"primaryUpdateMethod": "switchover"}, {}, "leaves no standby to switch over to"),
+    "switchover with one instance": (
+        {}, {"primaryUpdateMethod": "switchover"}, {}, "leaves no standby to switch over to"
+    ),
     "older than the class": ({}, {}, {"postgresVersion": "17"}, "17 is older than the class's 18"),
     "an older minor": ({"postgresVersion": "17.4"}, {}, {"postgresVersion": "17.2"}, "older than the class's 17.4"),
-    "older than what runs": ({"postgresVersion": "13"}, {}, {}, "13 is older than what CloudNativePG runs"),
-    "the class's image of another major": (
+    "too old for CloudNativePG": ({"postgresVersion": "13"}, {}, {}, "13 is older than what CloudNativePG runs"),
+    "class image of another major version": (
         {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "doesn't begin with major version 19"
     ),
-    "poolers without set-up": (POOLED, {"connectionPooler": None}, {}, "doesn't say how poolers are set up"),
-    "a pooler to no standby": (POOLED, {}, {"connectionPooler": {"readOnly": True}}, "no standbys with 1 instance"),
-    "no pooler over": (POOLED, {}, {"connectionPooler": {"readWrite": False}}, "it leaves no pooler over"),
-    "metrics of no pooler": ({}, {}, {"monitoring": {"connectionPoolerMetrics": True}}, "no pooler to scrape"),
-    "a pooler's unknown parameter": (
+    "poolers without configuration": (POOLED, {"connectionPooler": None}, {}, "doesn't say how poolers are set up"),
+    "read-only pooler without standby": (
+        POOLED, {}, {"connectionPooler": {"readOnly": True}}, "no standbys with 1 instance"
+    ),
+    "no pooler enabled": (POOLED, {}, {"connectionPooler": {"readWrite": False}}, "it leaves no pooler over"),
+    "pooler metrics without pooler": ({}, {}, {"monitoring": {"connectionPoolerMetrics": True}}, "no pooler to scrape"),
+    "unknown pooler parameter": (
         {}, {"connectionPooler": {"config": {"pool_mode": "session"}}}, {}, "pool_mode isn't a parameter"
     ),
-    "backups at no time": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: it is needed"),
-    "backups that go nowhere": (NIGHTLY, {"backup": None}, {}, "doesn't say where backups go"),
-    "no such hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "'25' is no hour"),
-    "reading from nowhere": (
+    "backups without schedule": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: it is needed"),
+    "backups without destination": (NIGHTLY, {"backup": None}, {}, "doesn't say where backups go"),
+    "invalid hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "'25' is no hour"),
+    "recovery without source": (
         {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "no object storage to read"
     ),
-    "archiving on top": (
+    "archive overwrites its source": (
         NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "on top of the archive that it reads"
     ),
-    "a copy of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "can't be copied from itself"),
-    "a log without volume": (
+    "clone of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "can't be copied from itself"),
+    "WAL snapshot without WAL volume": (
         {},
         {},
         {"bootstrapFrom": {"volumeSnapshot": {"storage": "a", "walStorage": "b"}}},
         "there is no volume for it: set spec.walStorage",
     ),
-    "no such day": (
+    "invalid day": (
         {},
         {},
         {
@@ -158,11 +162,13 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
         "must be a time as in",
     ),
     "a fixed parameter": ({"postgresqlConfig": {"log_destination": "stderr"}}, {}, {}, "CloudNativePG's own to set"),
-    "another of them": (
+    "another fixed parameter": (
         {}, {}, {"postgresqlConfig": {"synchronous_standby_names": "*"}}, "set synchronousReplication"
     ),
     "an injected line": ({}, {}, {"postgresqlConfig": {"a\nport": "1"}}, "is no name of a parameter"),
-    "a bad rule": ({}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: 'md6' is no authentication method"),
+    "invalid pg_hba rule": (
+        {}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: 'md6' is no authentication method"
+    ),
     "a request over its limit": (
         {}, {}, {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": 1}}}, "cpu asks for 1500m"
     ),
@@ -172,16 +178,18 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
         {"resources": {"requests": {"memory": "1Gi"}}, "postgresqlConfig": {"shared_buffers": "2GB"}},
         "2GB is more than the memory that is asked for, 1Gi",
     ),
-    "a size that is none": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "'much' is no size"),
-    "a log that doesn't fit": (
+    "invalid size": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "'much' is no size"),
+    "WAL larger than its volume": (
         {}, {}, {"walStorage": "2Gi", "postgresqlConfig": {"max_wal_size": "2GB"}}, "doesn't fit on the volume"
     ),
-    "a log from more to less": ({}, {}, {"postgresqlConfig": {"min_wal_size": "2GB"}}, "be less than max_wal_size"),
-    "too little of a log": ({}, {}, {"postgresqlConfig": {"wal_level": "minimal"}}, "isn't enough for archiving"),
-    "a log without hints": (
+    "minimum WAL size above maximum": (
+        {}, {}, {"postgresqlConfig": {"min_wal_size": "2GB"}}, "be less than max_wal_size"
+    ),
+    "WAL level too low": ({}, {}, {"postgresqlConfig": {"wal_level": "minimal"}}, "isn't enough for archiving"),
+    "WAL hints disabled": (
         {}, {}, {"instances": 2, "postgresqlConfig": {"wal_log_hints": "off"}}, "keeps standbys from following"
     ),
-    "more standbys than there are": (
+    "too many synchronous standbys": (
         {}, {}, {"instances": 2, "synchronousReplication": {"number": 2}}, "as many as there are instances (2)"
     ),
 }  # fmt: skip

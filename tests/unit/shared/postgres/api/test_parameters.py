@@ -52,7 +52,7 @@ def test_nothing_is_applied_without_drift() -> None:
         ({}, _live({"work_mem": "64MB"}, ours=["work_mem"])),
         ({"wal_level": "logical"}, _live(CNPG, freehold_postgres__Update=[*CNPG])),
     ],
-    ids=["new", "changed", "taken out", "a default that becomes ours"],
+    ids=["new", "changed", "removed", "default becomes managed"],
 )
 def test_differing_parameters_are_applied(desired: dict[str, str], live: Object) -> None:
     assert plan_parameters(desired, live) == parameters.ParameterPlan(desired, ())

@@ -91,13 +91,15 @@ CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
     "one more instance": ({"instances": 4}, {"instances": 4}),
     "more storage": ({"storage": "60Gi"}, {"storage": {"size": "60Gi"}}),
     "another image": ({"postgresVersion": "17.6"}, {"imageName": "ghcr.io/cloudnative-pg/postgresql:17.6"}),
-    "one rule less": ({"pgHBA": []}, {"postgresql": {"pg_hba": None}}),
-    "nobody to wait for": ({"synchronousReplication": {"number": 2}}, {"postgresql": {"synchronous": {"number": 2}}}),
-    "no request for a processor": (
+    "one rule removed": ({"pgHBA": []}, {"postgresql": {"pg_hba": None}}),
+    "synchronous replication changed": (
+        {"synchronousReplication": {"number": 2}}, {"postgresql": {"synchronous": {"number": 2}}}
+    ),
+    "no CPU request": (
         {"resources": {"requests": {"memory": "1Gi"}, "limits": {"cpu": 2}}},
         {"resources": {"requests": {"cpu": None}}},
     ),
-    "resources in another spelling": (
+    "equivalent resource quantities": (
         {"resources": {"requests": {"cpu": "0.5", "memory": "1024Mi"}, "limits": {"cpu": "2000m"}}}, None
     ),
     "no metrics": (
@@ -109,8 +111,8 @@ CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
         },
     ),
     "no backups": ({"backup": {"enabled": False}}, {"backup": {"volumeSnapshot": None}, "plugins": []}),
-    "no poolers, whose names the certificate keeps": ({"connectionPooler": {"enabled": False}}, None),
-    "no queries of its own": (
+    "no poolers, certificate names kept": ({"connectionPooler": {"enabled": False}}, None),
+    "no custom queries": (
         {"monitoring": {}},
         {"monitoring": {"customQueriesConfigMap": [{"name": "cnpg-default-monitoring", "key": "queries"}]}},
     ),
@@ -145,7 +147,7 @@ EDITED: Mapping[str, tuple[dict[str, Any], Any]] = {
         {"affinity": {"nodeSelector": {"disk": "hdd", "x": "y"}}},
         {"affinity": {"nodeSelector": {"disk": "ssd", "x": None}}},
     ),
-    "a plugin switched off": (
+    "plugin disabled": (
         {"plugins": [{"name": "barman-cloud.cloudnative-pg.io", "enabled": False}]},
         {"plugins": full()["spec"]["plugins"]},
     ),
@@ -160,16 +162,16 @@ def test_external_edits_are_reverted(case: str) -> None:
 
 FOREIGN: Mapping[str, dict[str, Any]] = {
     "another plugin": {"plugins": [{"name": "theirs"}, *full()["spec"]["plugins"]]},
-    "another cluster that is known": {"externalClusters": [{"name": "theirs", "connectionParameters": {"host": "h"}}]},
+    "another external cluster": {"externalClusters": [{"name": "theirs", "connectionParameters": {"host": "h"}}]},
     "libraries": {"postgresql": {"shared_preload_libraries": ["theirs"], "pg_ident": ["a b c"]}},
-    "names before those to wait for": {"postgresql": {"synchronous": {"standbyNamesPre": ["theirs"]}}},
-    "annotations of what is made": {"inheritedMetadata": {"annotations": {"theirs": "1"}, "labels": {"a": "b"}}},
+    "standbyNamesPre": {"postgresql": {"synchronous": {"standbyNamesPre": ["theirs"]}}},
+    "inherited annotations": {"inheritedMetadata": {"annotations": {"theirs": "1"}, "labels": {"a": "b"}}},
     "services": {"managed": {"services": {"disabledDefaultServices": ["r"]}}},
-    "roles, which the arbiter sees to": {"managed": {"roles": [{"name": "app_rw"}]}},
+    "managed roles are handled separately": {"managed": {"roles": [{"name": "app_rw"}]}},
     "names in the certificate": {
         "certificates": {"serverAltDNSNames": [*full()["spec"]["certificates"]["serverAltDNSNames"], "x"]}
     },
-    "a source, which counts once": {"bootstrap": {"initdb": None, "recovery": {"source": "origin"}}},
+    "bootstrap source applies only once": {"bootstrap": {"initdb": None, "recovery": {"source": "origin"}}},
 }  # fmt: skip
 
 
@@ -267,7 +269,7 @@ SOURCES: Mapping[str, tuple[dict[str, Any], dict[str, Any], list[dict[str, Any]]
         },
         None,
     ),
-    "an archive up to a time": (
+    "archive with target time": (
         {"objectStorage": {"serverName": "old"}, "recoveryTarget": {"type": "time", "value": "2026-09-30T02:15:00Z"}},
         {"source": "origin", "recoveryTarget": {"targetTime": "2026-09-30 02:15:00+00:00"}},
         [

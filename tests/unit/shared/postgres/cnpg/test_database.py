@@ -100,7 +100,7 @@ def test_removed_setting_is_reset_to_postgresql_default(field: str, value: Any, 
 
 
 def test_patch_contains_only_changed_fields_and_resource_version() -> None:
-    live = stored_database(entry(), owner="stranger")
+    live = stored_database(entry(), owner="other_role")
     assert patch_for(entry(), live) == {"metadata": {"resourceVersion": "7"}, "spec": {"owner": "kv_admin"}}
 
 

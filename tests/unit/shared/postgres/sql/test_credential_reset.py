@@ -17,7 +17,7 @@ from freehold.postgres.sql.statements import completed_sweep, is_sweep_due
         (completed_sweep("c-1"), False),
         (completed_sweep("c-0"), True),
     ],
-    ids=["never-restored", "restored", "cut-off", "swept", "made-anew"],
+    ids=["never-restored", "restored", "interrupted", "swept", "recreated"],
 )
 def test_inherited_logins_are_disabled_once_and_only_after_restore(
     marker: CredentialSweep | None, *, expected: bool

@@ -70,10 +70,12 @@ def der(
         pytest.param(der(RSA), None, RSA, id="DER"),
         pytest.param(der(RSA, key_format=PrivateFormat.TraditionalOpenSSL), None, RSA, id="PKCS 1 in DER"),
         pytest.param(der(RSA, BestAvailableEncryption(b"secret")), b"secret", RSA, id="encrypted DER"),
-        pytest.param(base64.b64encode(der(RSA)), None, RSA, id="base64 without armour"),
-        pytest.param(base64.encodebytes(der(RSA)).replace(b"\n", b"\r\n"), None, RSA, id="the same in lines"),
+        pytest.param(base64.b64encode(der(RSA)), None, RSA, id="base64 without PEM header"),
+        pytest.param(base64.encodebytes(der(RSA)).replace(b"\n", b"\r\n"), None, RSA, id="base64 with line breaks"),
         pytest.param(base64.b64encode(pem(RSA)), None, RSA, id="base64 of PEM"),
-        pytest.param(pem(RSA, BestAvailableEncryption(b"secret")), b"secret\n", RSA, id="passphrase from an editor"),
+        pytest.param(
+            pem(RSA, BestAvailableEncryption(b"secret")), b"secret\n", RSA, id="passphrase with trailing newline"
+        ),
     ],
 )
 def test_private_key_is_parsed_in_every_common_format(
@@ -90,19 +92,23 @@ def test_private_key_is_parsed_in_every_common_format(
     ("stored", "passphrase", "mistake"),
     [
         pytest.param(b"/etc/keys/rsa_key.p8", None, "is no private key", id="a path"),
-        pytest.param(base64.b64encode(b"a text of no meaning"), None, "damaged", id="base64 of something else"),
+        pytest.param(base64.b64encode(b"a text of no meaning"), None, "damaged", id="base64 of other data"),
         pytest.param(der(RSA)[:200], None, "damaged", id="cut DER"),
-        pytest.param(der(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong for DER"),
+        pytest.param(
+            der(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong passphrase for DER"
+        ),
         pytest.param(base64.b64encode(pem(RSA)), b"secret", "remove spec.credentials.passphraseKey", id="needless"),
         pytest.param(
             RSA.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo),
             None,
             "public key or a certificate",
-            id="the public half",
+            id="public key",
         ),
         pytest.param(pem(RSA, BestAvailableEncryption(b"secret")), None, "passphraseKey", id="no passphrase"),
-        pytest.param(pem(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong one"),
-        pytest.param(pem(RSA), b"secret", "remove spec.credentials.passphraseKey", id="needless passphrase"),
+        pytest.param(
+            pem(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong passphrase"
+        ),
+        pytest.param(pem(RSA), b"secret", "remove spec.credentials.passphraseKey", id="unnecessary passphrase"),
         pytest.param(pem(RSA)[:200] + b"\n-----END PRIVATE KEY-----\n", None, "damaged", id="cut"),
         pytest.param(pem(ed25519.Ed25519PrivateKey.generate()), None, "RSA and EC", id="Ed25519"),
         pytest.param(pem(SHORT), None, "1024 bits", id="short"),

@@ -21,7 +21,7 @@ from freehold.snowflake.client.errors import SnowflakeError, suggest_remedy
         (SnowflakeError("unheard of", number=999999), False),
         (SnowflakeError("SQL compilation error:\nunheard of", number=999999, sqlstate="99999"), True),
         (errors.OutcomeUnknown("no answer", error_class=ErrorClass.TERMINAL), False),
-        (errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), True),
+        (errors.Unreachable("login failed", error_class=ErrorClass.TRANSIENT), True),
     ],
 )
 def test_write_outcome_is_known_only_for_definite_errors(error: SnowflakeError, known: bool) -> None:

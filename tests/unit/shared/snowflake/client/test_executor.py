@@ -109,7 +109,7 @@ class ExecutorHarness:
 
     async def open_circuit(self) -> None:
         """Open the circuit breaker."""
-        self.login_error = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
+        self.login_error = lambda: Unreachable("login failed", error_class=ErrorClass.TRANSIENT)
         for _ in range(FAILURE_THRESHOLD):
             with suppress(Unreachable):
                 await self.write()
@@ -159,14 +159,14 @@ async def test_open_circuit_takes_no_token_and_attempts_no_login(harness: Execut
 
 
 async def test_read_that_opens_circuit_raises_circuit_open(harness: ExecutorHarness) -> None:
-    harness.login_error = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
+    harness.login_error = lambda: Unreachable("login failed", error_class=ErrorClass.TRANSIENT)
     for _ in range(FAILURE_THRESHOLD - 1):
         with pytest.raises(Unreachable):
             await harness.read()
-    with pytest.raises(CircuitOpen, match="no log-in"):
+    with pytest.raises(CircuitOpen, match="login failed"):
         await harness.read()
     harness.clock.now += INITIAL_OPEN_SECONDS
-    with pytest.raises(CircuitOpen, match="no log-in"):
+    with pytest.raises(CircuitOpen, match="login failed"):
         await harness.read()
     assert harness.sent == 0
 
@@ -225,7 +225,7 @@ async def test_write_is_never_sent_twice(harness: ExecutorHarness) -> None:
         (lambda: SnowflakeError("t", number=390701), 1),
         (lambda: SnowflakeError("u", number=999999), 1),
     ],
-    ids=["no answer", "internal error", "session ended", "wrong SQL", "throttled", "unknown"],
+    ids=["no answer", "internal error", "session ended", "invalid SQL", "throttled", "unknown"],
 )
 async def test_read_is_retried_only_for_transient_errors(
     harness: ExecutorHarness, error: Callable[[], SnowflakeError], sent: int

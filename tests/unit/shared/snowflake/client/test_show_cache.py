@@ -57,7 +57,7 @@ class Account:
         return self._page(query.text) if rows is None else rows
 
     async def respond(self, result: Sequence[Row] | SnowflakeError | None = None, *, after: float = 1.0) -> None:
-        """Complete the oldest query with the given rows or error, or with `names` by default. Then run pending tasks."""
+        """Complete the oldest query with rows or an error, by default with `names`. Then run pending tasks."""
         await self.settle()
         self.now += after
         response = self._responses.pop(0)
@@ -116,7 +116,7 @@ async def test_writers_during_read_share_a_later_read(account: Account, cache: S
     account.now = 105
     late = [start_read(cache, 105) for _ in range(3)]
     await account.settle()
-    assert len(account.queries) == 1, "one after the other"
+    assert len(account.queries) == 1, "the queries must be sequential"
     await account.respond()
     assert first.done()
     assert not any(each.done() for each in late)

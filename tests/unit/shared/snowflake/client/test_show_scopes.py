@@ -49,16 +49,16 @@ def test_binding_scope_is_its_unpaginated_list_query() -> None:
 @pytest.mark.parametrize(
     ("requesters", "rows", "cached"),
     [
-        pytest.param(1, None, False, id="the first may be the only one"),
-        pytest.param(2, None, True, id="with the second it is found out how large the scope is"),
-        pytest.param(1, 1, False, id="one asker never reads more than its own row"),
-        pytest.param(2, 10, True, id="a small scope is read for two"),
-        pytest.param(2, 1_000, False, id="a large one isn't"),
-        pytest.param(3, 1_000, True, id="but for three"),
-        pytest.param(25, 10_000, False, id="a few in a huge scope are asked for one by one"),
-        pytest.param(26, 10_000, True, id="many in it aren't"),
-        pytest.param(100, PAGE_SIZE * 25, False, id="the largest that is read to its end"),
-        pytest.param(127, PAGE_SIZE * 25, True, id="is worth it for as many askers as are remembered"),
+        pytest.param(1, None, False, id="first reader queries one row"),
+        pytest.param(2, None, True, id="second reader measures the scope"),
+        pytest.param(1, 1, False, id="single reader never lists the scope"),
+        pytest.param(2, 10, True, id="small scope is listed for two readers"),
+        pytest.param(2, 1_000, False, id="large scope is not listed for two readers"),
+        pytest.param(3, 1_000, True, id="large scope is listed for three readers"),
+        pytest.param(25, 10_000, False, id="huge scope is not listed for few readers"),
+        pytest.param(26, 10_000, True, id="huge scope is listed for many readers"),
+        pytest.param(100, PAGE_SIZE * 25, False, id="largest scope that is listed completely"),
+        pytest.param(127, PAGE_SIZE * 25, True, id="largest scope is listed for the maximum of tracked readers"),
     ],
 )
 def test_whole_scope_is_read_when_cheaper(requesters: int, rows: int | None, cached: bool) -> None:

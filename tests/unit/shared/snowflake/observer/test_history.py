@@ -16,7 +16,7 @@ from freehold.snowflake.observer.observer import was_dropped
 
 CREATED_ON = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
-EVIDENCE = OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
+PROOF = OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
 NOT_AUTHORIZED = SnowflakeError("does not exist or not authorized", number=2003, sqlstate="02000")
 CONNECTION_ERROR = SnowflakeError("no", number=253003, sqlstate="08001")
 
@@ -40,7 +40,7 @@ async def dropped(kind: str, parts: tuple[str, ...], results: QueryResults) -> b
             raise result
         return result
 
-    return await was_dropped(query, KINDS[kind], KINDS[kind].target(parts), EVIDENCE)
+    return await was_dropped(query, KINDS[kind], KINDS[kind].target(parts), PROOF)
 
 
 SCHEMA = {"database_name": "D"}
@@ -49,13 +49,13 @@ SCHEMA = {"database_name": "D"}
 @pytest.mark.parametrize(
     ("results", "proved"),
     [
-        pytest.param({"DATABASES": []}, False, id="nothing is told"),
-        pytest.param({"DATABASES": [row("D", 0, 5)]}, True, id="this incarnation was dropped"),
-        pytest.param({"DATABASES": [row("D", 0, None)]}, False, id="it is there"),
-        pytest.param({"DATABASES": [row("D", -9, -5)]}, False, id="an earlier one was dropped"),
-        pytest.param({"DATABASES": [row("D", 2, 5)]}, False, id="a later one was dropped"),
+        pytest.param({"DATABASES": []}, False, id="no history rows"),
+        pytest.param({"DATABASES": [row("D", 0, 5)]}, True, id="this instance was dropped"),
+        pytest.param({"DATABASES": [row("D", 0, None)]}, False, id="object exists"),
+        pytest.param({"DATABASES": [row("D", -9, -5)]}, False, id="earlier instance was dropped"),
+        pytest.param({"DATABASES": [row("D", 2, 5)]}, False, id="later instance was dropped"),
         pytest.param({"DATABASES": [row("d", 0, 5)]}, False, id="another name was dropped"),
-        pytest.param({"DATABASES": NOT_AUTHORIZED}, False, id="an error tells nothing"),
+        pytest.param({"DATABASES": NOT_AUTHORIZED}, False, id="error proves nothing"),
     ],
 )
 async def test_drop_is_proved_by_history_of_same_instance(results: QueryResults, proved: bool) -> None:
@@ -65,13 +65,13 @@ async def test_drop_is_proved_by_history_of_same_instance(results: QueryResults,
 @pytest.mark.parametrize(
     ("results", "proved"),
     [
-        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": []}, False, id="nothing is told of the database"),
-        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, 5)]}, True, id="its database was dropped"),
-        pytest.param({"SCHEMAS": [], "DATABASES": [row("D", -9, 5)]}, True, id="its database is another one by now"),
-        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, 0.5)]}, False, id="dropped before that"),
-        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", 2, 5)]}, False, id="made after that"),
-        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, None)]}, False, id="the database is there"),
-        pytest.param({"SCHEMAS": [row("S", 0, 5, **SCHEMA)]}, True, id="dropped itself"),
+        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": []}, False, id="no history rows for the database"),
+        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, 5)]}, True, id="database was dropped"),
+        pytest.param({"SCHEMAS": [], "DATABASES": [row("D", -9, 5)]}, True, id="database was replaced"),
+        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, 0.5)]}, False, id="dropped earlier"),
+        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", 2, 5)]}, False, id="created later"),
+        pytest.param({"SCHEMAS": NOT_AUTHORIZED, "DATABASES": [row("D", -9, None)]}, False, id="database exists"),
+        pytest.param({"SCHEMAS": [row("S", 0, 5, **SCHEMA)]}, True, id="schema itself was dropped"),
     ],
 )
 async def test_drop_is_proved_by_history_of_container(results: QueryResults, proved: bool) -> None:

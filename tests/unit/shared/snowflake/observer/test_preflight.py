@@ -74,7 +74,7 @@ class PreflightAccount(SnowflakeClient):
         return self.sees_everything
 
 
-async def look(account: PreflightAccount) -> Blocked | None:
+async def run_check(account: PreflightAccount) -> Blocked | None:
     tag = QueryTag(kind="Table", namespace="n", name="x", uid="u")
     observer = Observer(account, SETTINGS, "R", TABLE, TABLE.target(("D", "S", "T")), tag, frozenset({"x"}))
     return await check_parents(observer, TABLE.spec.model_validate(BY_NAME))
@@ -84,7 +84,7 @@ async def look(account: PreflightAccount) -> Blocked | None:
     ("existing", "absent", "field"), [((), 'database "D"', "database"), ((("D",),), 'schema "D"."S"', "schema")]
 )
 async def test_parent_proved_absent_is_reported(existing: tuple[tuple[str, ...], ...], absent: str, field: str) -> None:
-    blocked = await look(PreflightAccount(*existing, sees_everything=True))
+    blocked = await run_check(PreflightAccount(*existing, sees_everything=True))
     assert blocked is not None
     assert blocked.reason == "DependencyNotReady"
     assert blocked.message.startswith(f"{absent} isn't there")
@@ -94,23 +94,25 @@ async def test_parent_proved_absent_is_reported(existing: tuple[tuple[str, ...],
 
 async def test_possibly_invisible_parent_does_not_block() -> None:
     account = PreflightAccount(sees_everything=False)
-    assert await look(account) is None
+    assert await run_check(account) is None
     assert account.queried == [("D",), ("D", "S")]
 
 
 async def test_existing_parents_do_not_block() -> None:
-    assert await look(PreflightAccount(("D",), ("D", "S"), sees_everything=True)) is None
+    assert await run_check(PreflightAccount(("D",), ("D", "S"), sees_everything=True)) is None
 
 
 async def test_permission_error_does_not_block() -> None:
     account = PreflightAccount(sees_everything=True, error=SnowflakeError("no", number=3001, sqlstate="42501"))
-    assert await look(account) is None
+    assert await run_check(account) is None
     assert account.queried == [("D",), ("D", "S")]
 
 
 async def test_transient_error_is_raised() -> None:
     with pytest.raises(SnowflakeError):
-        await look(PreflightAccount(sees_everything=True, error=SnowflakeError("no", error_class=ErrorClass.TRANSIENT)))
+        await run_check(
+            PreflightAccount(sees_everything=True, error=SnowflakeError("no", error_class=ErrorClass.TRANSIENT))
+        )
 
 
 async def test_share_is_not_created_without_privilege_to_show_it() -> None:

@@ -32,24 +32,31 @@ UNDECLARED = {**OFF, "BRAND_NEW": Parameter("1", "DATABASE")}
 
 CASES = [
     # Case ID, kind, spec, SHOW columns, parameters, expected statement.
-    ("all that is set is said", "Database", {"comment": "a"}, {}, OFF, "CREATE OR ALTER DATABASE \"X\" COMMENT = 'a'"),
-    ("a value from outside isn't the object's", "Database", {"comment": "a"}, {}, INHERITED, "CREATE OR ALTER"),
-    ("a parameter that the spec leaves alone is kept", "Database", {"comment": "a"}, {}, PINNED, None),
-    ("a parameter that no field declares is kept", "Database", {"comment": "a"}, {}, UNDECLARED, None),
     (
-        "one that the spec sets is said",
+        "all set fields are included",
+        "Database",
+        {"comment": "a"},
+        {},
+        OFF,
+        "CREATE OR ALTER DATABASE \"X\" COMMENT = 'a'",
+    ),
+    ("inherited value is not included", "Database", {"comment": "a"}, {}, INHERITED, "CREATE OR ALTER"),
+    ("unmanaged parameter is kept", "Database", {"comment": "a"}, {}, PINNED, None),
+    ("parameter without a field is kept", "Database", {"comment": "a"}, {}, UNDECLARED, None),
+    (
+        "parameter in the spec is included",
         "Database",
         {"comment": "a", "logLevel": "INFO"},
         {},
         PINNED,
         "LOG_LEVEL = 'INFO'",
     ),
-    ("a comment that the spec leaves alone is kept", "Database", {"logLevel": "INFO"}, {"comment": "b"}, OFF, None),
-    ("a transient object stays so", "Database", {"comment": "a"}, {"options": "TRANSIENT"}, OFF, None),
-    ("what CREATE can't say is kept", "Database", {"comment": "a", "metricLevel": "ALL"}, {}, OFF, None),
-    ("what nobody has read is kept", "Database", {"comment": "a"}, {}, None, None),
+    ("unmanaged comment is kept", "Database", {"logLevel": "INFO"}, {"comment": "b"}, OFF, None),
+    ("transient object stays transient", "Database", {"comment": "a"}, {"options": "TRANSIENT"}, OFF, None),
+    ("value that CREATE cannot set is kept", "Database", {"comment": "a", "metricLevel": "ALL"}, {}, OFF, None),
+    ("unobserved value is kept", "Database", {"comment": "a"}, {}, None, None),
     (
-        "what needs a statement of its own gets it",
+        "field with its own statement is sent separately",
         "Schema",
         {"databaseName": "D", "comment": "a", "managedAccess": True},
         {},
@@ -57,7 +64,7 @@ CASES = [
         None,
     ),
     (
-        "a schema's grants stay its own",
+        "schema keeps its grants",
         "Schema",
         {"databaseName": "D", "comment": "a"},
         {},
@@ -73,7 +80,7 @@ CASES = [
         None,
     ),
     (
-        "what a new warehouse would have otherwise is kept",
+        "warehouse value that differs from the default is kept",
         "Warehouse",
         {"comment": "a"},
         {"auto_suspend": 60},
@@ -81,7 +88,7 @@ CASES = [
         None,
     ),
     (
-        "an action isn't repeated",
+        "action is not repeated",
         "Database",
         {"comment": "a", "dropPublicSchemaOnCreation": True},
         {},
@@ -148,10 +155,10 @@ REDEFINITION_CASES = [
     # Case ID, spec, SHOW columns, parameters, tracked fields, expected change, expected statement.
     ("another body", {}, {"body": "a"}, OFF, (), Change.CREATE_OR_ALTER, "CREATE OR ALTER THING \"X\" BODY = 'b'"),
     ("the same body", {}, {"body": "b"}, OFF, (), None, None),
-    ("a body that isn't shown", {}, {"body": UNKNOWN}, OFF, (), None, None),
-    ("a comment of others is kept", {}, {"body": "a", "comment": "c"}, OFF, (), Change.RECREATE, None),
+    ("hidden body", {}, {"body": UNKNOWN}, OFF, (), None, None),
+    ("external comment is kept", {}, {"body": "a", "comment": "c"}, OFF, (), Change.RECREATE, None),
     (
-        "a parameter of others is kept",
+        "external parameter is kept",
         {},
         {"body": "a"},
         {"LOG_LEVEL": Parameter("INFO", "THING")},
@@ -160,7 +167,7 @@ REDEFINITION_CASES = [
         None,
     ),
     (
-        "what CREATE doesn't take is said",
+        "field that CREATE does not accept is sent separately",
         {"logLevel": "INFO"},
         {"body": "a"},
         OFF,
@@ -177,8 +184,8 @@ REDEFINITION_CASES = [
         Change.CREATE_OR_ALTER,
         "CREATE OR ALTER THING \"X\" BODY = 'b'",
     ),
-    ("a clause of others is kept", {}, {"body": "a", "version": "1"}, OFF, (), Change.RECREATE, None),
-    ("a look at SHOW alone decides nothing", {}, {"body": "a"}, None, (), Change.RECREATE, None),
+    ("external clause is kept", {}, {"body": "a", "version": "1"}, OFF, (), Change.RECREATE, None),
+    ("shallow observation decides nothing", {}, {"body": "a"}, None, (), Change.RECREATE, None),
 ]
 
 
@@ -226,14 +233,14 @@ PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": 
 VIEW_CASES = [
     # Case ID, spec, SHOW columns, view columns, expected statement or end of the remedy.
     (
-        "another query, with all that the manifest says",
+        "changed query includes all spec fields",
         {"secure": True, "comment": "c", "statement": "SELECT ID, NAME FROM T"},
         {"is_secure": "true", "comment": "c"},
         [{"name": "ID", "type": "DATE"}],
         'CREATE OR ALTER SECURE VIEW "DB"."SC"."V" COMMENT = \'c\' AS SELECT ID, NAME FROM T',
     ),
     (
-        "columns with comments and without policies, which stay",
+        "column comments are included and policies are kept",
         {"columns": [{"name": "A", "comment": "a", "maskingPolicy": {"policy": "G.P.M"}}, {"name": "B"}]}
         | {"rowAccessPolicy": {"policy": "G.P.R", "columns": ["A"]}, "statement": "SELECT 1, 2"},
         {},
@@ -241,14 +248,14 @@ VIEW_CASES = [
         'CREATE OR ALTER VIEW "DB"."SC"."V" ("A" COMMENT \'a\', "B") AS SELECT 1, 2',
     ),
     (
-        "what others have set is not taken away",
+        "external settings are not removed",
         {"statement": "SELECT 1 AS A"},
         {"is_secure": "true", "change_tracking": "ON", "comment": "theirs"},
         [{"name": "ID", "type": "DATE", "comment": "theirs"}],
         "if the manifest said secure, columns, changeTracking, comment, too",
     ),
     (
-        "comments of columns that can't be seen may be there",
+        "hidden columns may have comments",
         {"statement": "SELECT 1 AS A"},
         {},
         None,

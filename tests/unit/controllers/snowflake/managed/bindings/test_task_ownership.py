@@ -154,7 +154,7 @@ async def test_revert_respects_allowed_privileged_roles(rig: ReconcilerRig, tran
 
 async def test_task_is_resumed_after_crash_during_revert(rig: ReconcilerRig, transferred: Key) -> None:
     await crash(rig, rig.delete(transferred), RESUME)
-    assert not await rig.reconcile(transferred), "the GRANT may still be under way"
+    assert not await rig.reconcile(transferred), "the GRANT may still be in flight"
     rig.seconds += 3600
     assert (await rig.reconcile(transferred), rig.stored(transferred), owner_and_state(rig)) == (
         [RESUME],

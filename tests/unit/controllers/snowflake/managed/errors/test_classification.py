@@ -87,7 +87,7 @@ def test_error_class_determines_reason_and_retry(kind: ErrorClass) -> None:
 
 
 def test_unreachable_account_keeps_ready_condition() -> None:
-    assert blocked_by_error(errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), "x").keeps_ready
+    assert blocked_by_error(errors.Unreachable("login failed", error_class=ErrorClass.TRANSIENT), "x").keeps_ready
     assert not blocked_by_error(errors.CredentialsRefused("refused", number=390100), "x").keeps_ready
 
 

@@ -38,7 +38,7 @@ USED = {"ref_database_name": "D", "ref_schema_name": "S", "ref_entity_name": "T"
         (IN_USE, SnowflakeError("No active warehouse selected", number=606), "associated with one or more"),
         (SnowflakeError("Insufficient privileges", number=3001, sqlstate="42501"), ({**USED},), "Insufficient"),
     ],
-    ids=["seen", "not seen", "can't be asked", "something else"],
+    ids=["seen", "not visible", "query fails", "something else"],
 )
 async def test_rejected_drop_lists_policy_references(error: SnowflakeError, uses: Any, expected: str) -> None:
     async def query(_query: Sql) -> tuple[dict[str, str], ...]:
@@ -63,7 +63,7 @@ def synced_message(env: ReconcilerEnv) -> str:
         ("account", "CREATE WAREHOUSE granted on ACCOUNT.", 'Run GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "R".'),
         ("resource_monitor", "", "Insufficient privileges to operate on resource_monitor 'X'."),
     ],
-    ids=["known by the statement", "named by Snowflake", "something else"],
+    ids=["derived from the statement", "named by Snowflake", "something else"],
 )
 async def test_missing_create_privilege_suggests_grant(
     env: ReconcilerEnv, securable: str, added: str, expected: str
@@ -133,7 +133,7 @@ async def test_terminal_error_uses_slow_resync_until_spec_changes(env: Reconcile
     assert env.reason == "TerminalError"
     assert not env.snowflake.rows
 
-    env.edit(comment="mended")
+    env.edit(comment="corrected")
     assert await reconciler(env.key) == Result()
     assert env.reason == "Available"
 
@@ -168,9 +168,9 @@ async def test_unknown_and_throttling_errors_delay_first_retry(env: ReconcilerEn
         SnowflakeError("session gone", number=390114),
         SnowflakeError("unheard of", number=999999),
         OutcomeUnknown("503"),
-        Unreachable("no log-in"),
+        Unreachable("login failed"),
     ],
-    ids=["session", "unknown", "outage", "no log-in"],
+    ids=["session", "unknown", "outage", "login failed"],
 )
 @pytest.mark.parametrize("at", ["look", "DROP"])
 async def test_outage_during_deletion_delays_drop(

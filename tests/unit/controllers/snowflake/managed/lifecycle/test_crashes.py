@@ -121,7 +121,7 @@ async def test_rejected_create_does_not_prove_ownership_of_later_object() -> Non
     env = ReconcilerEnv(CrashPoint(0, done=False))
     env.snowflake.add_object("W", "theirs")
     await env.settle()
-    env.snowflake.add_object("W", "made anew by the same role")
+    env.snowflake.add_object("W", "recreated by the same role")
     await env.settle()
     assert env.reason == "ResourceAlreadyExists"
     assert "evidence" not in env.claims[0]

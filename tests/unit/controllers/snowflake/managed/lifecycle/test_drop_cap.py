@@ -35,14 +35,14 @@ def config(cap: int | None, *ago: float, until: str | None = None) -> Object:
     [
         pytest.param(config(None, 1, 2, 3), False, id="no cap"),
         pytest.param(config(2, 1), False, id="room"),
-        pytest.param(config(2, 1, 2), True, id="no room"),
-        pytest.param(config(2, 1, 60), False, id="room again after an hour"),
-        pytest.param(config(0), True, id="none without confirmation"),
+        pytest.param(config(2, 1, 2), True, id="cap reached"),
+        pytest.param(config(2, 1, 60), False, id="cap resets after an hour"),
+        pytest.param(config(0), True, id="cap of zero without confirmation"),
         pytest.param(config(0, until="2026-11-30T12:00:01Z"), False, id="confirmed"),
-        pytest.param(config(0, until="2026-11-30T13:00:01+01:00"), False, id="confirmed in another zone"),
-        pytest.param(config(0, until="2026-11-30T12:00:00Z"), True, id="no longer confirmed"),
-        pytest.param(config(0, until="2026-11-30T13:00:00"), True, id="a time without a zone"),
-        pytest.param(config(0, until="tomorrow"), True, id="no time"),
+        pytest.param(config(0, until="2026-11-30T13:00:01+01:00"), False, id="confirmed in another time zone"),
+        pytest.param(config(0, until="2026-11-30T12:00:00Z"), True, id="confirmation expired"),
+        pytest.param(config(0, until="2026-11-30T13:00:00"), True, id="time without zone"),
+        pytest.param(config(0, until="tomorrow"), True, id="invalid time"),
     ],
 )
 def test_cap_counts_last_hour_unless_confirmed(config: Object, refused: bool) -> None:

@@ -20,7 +20,7 @@ from freehold_controllers.snowflake.managed.external import ExternalClient
 from tests.harness.fakes.reconciler import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
 
 WAREHOUSE = KINDS["Warehouse"]
-EVIDENCE = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
+PROOF = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
 
 
 @pytest.mark.parametrize(("shown", "expected"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
@@ -30,7 +30,7 @@ async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, 
     kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
     client = ExternalClient(env.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
-    assert await client.observe_ignoring_parent(EVIDENCE) is expected
+    assert await client.observe_ignoring_parent(PROOF) is expected
 
 
 class NoVisibilityAccount(MemorySnowflake):
@@ -78,15 +78,15 @@ async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
         tag,
         require_active=lambda: None,
     )
-    assert await client.observe_ignoring_parent(EVIDENCE) is expected
+    assert await client.observe_ignoring_parent(PROOF) is expected
 
 
 @pytest.mark.parametrize(
     ("number", "sqlstate", "dropped"),
     [
-        pytest.param(2, "0A000", True, id="an account that doesn't have the feature has no such objects"),
-        pytest.param(1003, "42000", False, id="a question that isn't understood tells nothing"),
-        pytest.param(3001, "42501", False, id="nor does a refusal"),
+        pytest.param(2, "0A000", True, id="unsupported feature proves absence"),
+        pytest.param(1003, "42000", False, id="syntax error proves nothing"),
+        pytest.param(3001, "42501", False, id="denied query proves nothing"),
     ],
 )
 async def test_failed_contents_query_blocks_drop_unless_feature_is_unsupported(

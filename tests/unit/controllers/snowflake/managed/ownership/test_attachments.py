@@ -176,7 +176,7 @@ async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHand
     assert claim_handle.spec.evidence.holds == ["b", "c"]
 
 
-@pytest.mark.parametrize("hashes", ["a", "b"], ids=["refused", "carried out"])
+@pytest.mark.parametrize("hashes", ["a", "b"], ids=["refused", "executed"])
 async def test_only_current_value_is_owned_after_rebind(claim_handle: ClaimHandle, hashes: str) -> None:
     observation = observed("OURS")
     assert isinstance(observation, Observation)

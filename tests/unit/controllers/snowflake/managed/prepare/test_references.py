@@ -174,7 +174,7 @@ def _chain(**others: dict[str, Any]) -> dict[str, Object]:
             None,
         ),
     ],
-    ids=["two", "three", "another's own", "a gap", "unreadable", "one is ready"],
+    ids=["two", "three", "private to another namespace", "a gap", "unreadable", "one is ready"],
 )
 async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str | None) -> None:
     async def get(path: ResourceType, _namespace: str, name: str) -> Object | None:
@@ -183,8 +183,8 @@ async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str 
     with pytest.raises(ReconcileError) as raised:
         await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
     cycle_text = cycle and " -> ".join(f"Warehouse team/{name}" for name in cycle.split(" -> "))
-    told = f"waits for this resource in turn ({cycle_text}): leave one" if cycle else "isn't reconciled yet"
-    assert told in raised.value.message
+    reported = f"waits for this resource in turn ({cycle_text}): leave one" if cycle else "isn't reconciled yet"
+    assert reported in raised.value.message
     assert raised.value.suppress_event is not bool(cycle)
 
 
@@ -204,8 +204,8 @@ async def test_resource_is_not_ready_when_referenced_object_is_lost(reason: str,
     status = {"conditions": _ready(), "account": "O.A"}
     env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
     await env.new_reconciler()(env.key)
-    (told,) = _ready("False")
-    lost = {**status, "conditions": [{**told, "reason": reason}]}
+    (reported,) = _ready("False")
+    lost = {**status, "conditions": [{**reported, "reason": reason}]}
     env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=lost)
     with pytest.raises(RetryableError, match=f"isn't ready: {reason}"):
         await env.new_reconciler()(env.key)

@@ -40,7 +40,7 @@ from tests.harness.fakes.snowflake_client import SETTINGS
 
 
 def outage() -> SnowflakeError:
-    return Unreachable("no log-in to h:443", error_class=ErrorClass.TRANSIENT)
+    return Unreachable("cannot reach h:443", error_class=ErrorClass.TRANSIENT)
 
 
 @dataclass
@@ -88,24 +88,24 @@ def harness() -> BreakerHarness:
 
 
 OUTCOMES: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
-    "a host that can't be reached": (outage, True),
-    "a certificate that isn't trusted": (lambda: TlsFailed("t", error_class=ErrorClass.TRANSIENT), True),
+    "unreachable host": (outage, True),
+    "untrusted certificate": (lambda: TlsFailed("t", error_class=ErrorClass.TRANSIENT), True),
     "no answer": (lambda: OutcomeUnknown("gone", error_class=ErrorClass.TRANSIENT), True),
-    "a new session that gets no answer": (lambda: LoginFailed("l", error_class=ErrorClass.TRANSIENT), True),
+    "timeout on a new session": (lambda: LoginFailed("l", error_class=ErrorClass.TRANSIENT), True),
     "an internal error": (lambda: OutcomeUnknown("i", number=603), True),
-    "a statement that took too long": (lambda: OutcomeUnknown("t", number=630), True),
+    "statement timeout": (lambda: OutcomeUnknown("t", number=630), True),
     "success": (lambda: None, False),
-    "a statement that somebody cancelled": (lambda: OutcomeUnknown("c", number=604), False),
+    "canceled statement": (lambda: OutcomeUnknown("c", number=604), False),
     "wrong SQL": (lambda: SnowflakeError("s", number=1003), False),
     "a missing object": (lambda: SnowflakeError("m", number=2003), False),
     "a missing privilege": (lambda: SnowflakeError("p", number=3001), False),
     "a lock": (lambda: SnowflakeError("l", number=625), False),
     "throttling": (lambda: SnowflakeError("t", number=390701), False),
-    "a session that has ended": (lambda: SnowflakeError("e", number=390112), False),
-    "an unknown answer": (lambda: SnowflakeError("u", number=999999), False),
-    "a refused credential": (lambda: CredentialsRefused("c", number=390100), False),
-    "a log-in that was never tried": (lambda: LoginNotAttempted("n", error_class=ErrorClass.TRANSIENT), False),
-    "a role that isn't granted": (lambda: RoleNotGranted("r", number=3013), False),
+    "ended session": (lambda: SnowflakeError("e", number=390112), False),
+    "unknown error": (lambda: SnowflakeError("u", number=999999), False),
+    "rejected credential": (lambda: CredentialsRefused("c", number=390100), False),
+    "login not attempted": (lambda: LoginNotAttempted("n", error_class=ErrorClass.TRANSIENT), False),
+    "role not granted": (lambda: RoleNotGranted("r", number=3013), False),
     "another account": (lambda: AccountChanged("a"), False),
     "a bug": (ZeroDivisionError, False),
     "cancellation": (asyncio.CancelledError, False),
@@ -146,7 +146,7 @@ def test_login_error_shared_by_waiters_counts_as_one_failure(harness: BreakerHar
 def test_open_breaker_rejects_statements_with_cause_and_retry_time(harness: BreakerHarness) -> None:
     harness.fail()
     harness.clock.now += 20
-    with pytest.raises(CircuitOpen, match=r"attempts failed: no log-in to h:443\. Freehold tries again by") as caught:
+    with pytest.raises(CircuitOpen, match=r"attempts failed: cannot reach h:443\. Freehold tries again by") as caught:
         harness.run_statement()
     assert caught.value.retry_in == INITIAL_OPEN_SECONDS - 20
     assert harness.transitions == 1

@@ -165,7 +165,7 @@ async def test_statement_waits_without_share_and_proceeds_once_granted() -> None
         (RateLimits(RateLimit(rate=5, burst=4), RateLimit(rate=7, burst=3)), FULL_SHARE, 3, 6),
         (RateLimits(HIGH_LIMIT, RateLimit(rate=8, burst=1)), FULL_SHARE // 4, 1, 2),
     ],
-    ids=["per controller", "per account", "a share of the account's", "both", "a share that is less than a statement"],
+    ids=["per controller", "per account", "share of the account limit", "both", "share below one statement"],
 )
 async def test_throughput_matches_limits(
     harness: LimiterHarness, limits: RateLimits, share: int, burst: int, per_second: int
@@ -213,7 +213,7 @@ async def test_accounts_are_independent_and_unverified_account_is_not_limited(ha
 @pytest.mark.parametrize(
     ("statements", "seconds", "demand"),
     [(0, 15, 0), (15, 15, 12_500), (60, 15, 50_000), (100, 10, FULL_SHARE), (115, 40, 35_938), (250, 10, FULL_SHARE)],
-    ids=["idle", "some", "more", "all", "all for a moment", "more than there is"],
+    ids=["idle", "some", "more", "all", "full limit temporarily", "more than the limit"],
 )
 async def test_demand_is_usage_plus_headroom_and_grows_with_waiters(
     harness: LimiterHarness, statements: int, seconds: float, demand: int

@@ -47,7 +47,7 @@ class ShareSimulation:
         return self.history[-1]
 
     def renew(self, name: int, lost: str = "") -> None:
-        """Read the peers' reports and write our own. `lost` is "request" to drop the write, or "for now" to delay it."""
+        """Read the peers' reports and write ours. `lost` is "request" to drop the write, or "for now" to delay it."""
         replica = self.replicas[name]
         if not replica.alive:
             replica.alive = True

@@ -51,7 +51,7 @@ def test_own_row_is_unknown_without_detail_queries() -> None:
         ((_row(True, locator="FH1"),), False, False),
         ((), False, False),
     ],
-    ids=["a replica", "promoted", "replicated elsewhere alone", "not replicated"],
+    ids=["a replica", "promoted", "replicated only to other accounts", "not replicated"],
 )
 def test_only_unpromoted_replica_is_adopted_or_dropped(
     rows: tuple[dict[str, Any], ...], unmanageable: bool, replica: bool

@@ -9,14 +9,11 @@ from xdist.workermanage import WorkerController
 
 CONTROLLERS = "tests/integration/controllers"
 
-SECOND_HALF = (
-    *("budgets", "deletion", "disabled_kinds", "disturbances", "health", "in_use", "log_ins", "names", "ownership"),
-    *("read_only", "refusals", "replication", "samples", "sql_statements", "uninstall", "upkeep"),
-)
-"""Test files of `CONTROLLERS` that form a group with its own control plane, because the folder takes too long for one
+SECOND_HALF = ("ownership", "providers")
+"""Subfolders of `CONTROLLERS` that form a group with its own control plane, because the folder takes too long for one
 worker. The split is fixed, so that a failure that depends on earlier tests can be repeated."""
 
-SHARED_CLUSTER = ("emulator", "story", "webhook", "whole_platform")
+SHARED_CLUSTER = ("demo", "emulator", "webhook", "whole_platform")
 """Test files of tests/e2e that use the session's cluster. Each other file starts its own clusters."""
 
 SLOW_GROUPS = (
@@ -25,28 +22,29 @@ SLOW_GROUPS = (
     "tests/e2e/test_release.py",
     "tests/e2e/test_replicas.py",
     "tests/e2e/test_devstack.py",
-    "tests/chaos",
+    "tests/reliability/chaos/",
     CONTROLLERS,
     "tests/integration/chart",
     "tests/integration/runtime",
     "tests/integration",
+    "tests/devstack/cluster",
     "tests/reliability/model/test_model.py",
     "tests/devstack/snowflake/sql/test_statements.py",
-    "tests/properties",
+    "tests/reliability/properties",
 )
 """Prefixes of the groups that take long, in the order in which they start. All other groups fill the remaining time."""
 
 
 def group_of(nodeid: str) -> str:
-    """Return a test's group: its folder for an integration test, whose servers are costly, and otherwise its file."""
+    """Return a test's group: its folder if the tests there share costly servers, and otherwise its file."""
     file = PurePosixPath(nodeid.partition("::")[0])
     if str(file.parent) == "tests/e2e" and file.stem.removeprefix("test_") in SHARED_CLUSTER:
         return "tests/e2e, shared cluster"
-    if not file.is_relative_to("tests/integration"):
-        return str(file)
-    if str(file.parent) == CONTROLLERS and file.stem.removeprefix("test_") in SECOND_HALF:
-        return f"{CONTROLLERS}, second half"
-    return str(file.parent)
+    if file.is_relative_to(CONTROLLERS):
+        return f"{CONTROLLERS}, second half" if file.parent.name in SECOND_HALF else CONTROLLERS
+    if file.is_relative_to("tests/integration") or file.is_relative_to("tests/devstack/cluster"):
+        return str(file.parent)
+    return str(file)
 
 
 def rank(group: str) -> int:

@@ -26,7 +26,12 @@ SEED = {
             | {"DATA_STEWARD": {"granted_to": ["FREEHOLD"]}},
             "users": {
                 name: {"password": PASSWORD, "roles": [role], "default_role": role}
-                for name, role in (("BERT", "SHORTSIGHTED"), ("CARL", "FREEHOLD"), ("PAULA", "FREEHOLD"))
+                for name, role in (
+                    ("BERT", "SHORTSIGHTED"),
+                    ("CARL", "FREEHOLD"),
+                    ("NORA", "FREEHOLD"),
+                    ("PAULA", "FREEHOLD"),
+                )
             }
             | {"ANNA": {"password": PASSWORD, "roles": ["FREEHOLD", "ACCOUNTADMIN"], "default_role": "FREEHOLD"}}
             | {"WALTER": {"roles": ["FREEHOLD"], "default_role": "FREEHOLD", "workload_identity": WORKLOAD_IDENTITY}},

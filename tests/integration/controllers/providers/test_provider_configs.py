@@ -53,8 +53,7 @@ def test_missing_secret_is_reported_until_created(empty_tenant: Tenant) -> None:
 def test_missing_key_and_empty_value_are_reported_until_fixed(empty_tenant: Tenant) -> None:
     empty_tenant.allow_secret_reads()
     apply_secret_data(empty_tenant, pass_word=PASSWORD.encode())
-    empty_tenant.apply_provider("ANNA")
-    before = empty_tenant.emulator.logins("ANNA")
+    empty_tenant.apply_provider("NORA")  # a dedicated user, because earlier tests can still cause logins
     (message,) = empty_tenant.wait_for_reason("providerconfig", "default", "SecretNotFound", containing="has no key")
     assert message == f"Secret {empty_tenant.namespace}/default has no key password: it has pass_word"
     apply_secret_data(empty_tenant, password=b"")
@@ -63,7 +62,7 @@ def test_missing_key_and_empty_value_are_reported_until_fixed(empty_tenant: Tena
         DEADLINE,
         "the empty value to be reported",
     )
-    assert empty_tenant.emulator.logins("ANNA") == before
+    assert empty_tenant.emulator.logins("NORA") == []
     apply_secret_data(empty_tenant, password=PASSWORD.encode())
     empty_tenant.wait_ready("providerconfig", "default")
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 import yaml
 
+from freehold.admission.checks import spec_errors
 from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
-from freehold.cli.manifests import spec_errors
 from freehold.custom_kind import CustomKind
 from release.generate.pages import cli_commands
 from tests.harness.doc_examples import code_blocks

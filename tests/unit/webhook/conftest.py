@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.admission.checks_custom import PROVIDER_KIND
+from freehold.catalog.registry import DeclaredKind
 from tests.harness.fakes.stub_kinds import ALL_KINDS
 
 
 @pytest.fixture
 def all_kinds(monkeypatch: pytest.MonkeyPatch) -> None:
     """Register the kinds of `tests.harness.fakes.stub_kinds`, which cover every class of identity, with admission."""
-    for module in ("freehold.catalog.resolve", "freehold.claims.acquire", "freehold_webhook.admission"):
-        monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
-    paths = (PROVIDER_CONFIG.path, *(kind.resource.path for kind in ALL_KINDS.values()))
-    resources = frozenset((path.group, path.kind) for path in paths)
-    monkeypatch.setattr("freehold_webhook.admission._ADMITTED_KINDS", resources)
+    monkeypatch.setattr("freehold.catalog.resolve.KINDS", ALL_KINDS)
+    monkeypatch.setattr("freehold.catalog.resolve.DECLARED_KINDS", ALL_KINDS)
+    declared: list[DeclaredKind] = [PROVIDER_KIND, *ALL_KINDS.values()]
+    kinds = {(each.resource.path.group, each.name): each for each in declared}
+    monkeypatch.setattr("freehold_webhook.admission._ADMITTED_KINDS", kinds)

@@ -10,15 +10,15 @@ import pytest
 from freehold.admission.result import AdmissionResult, Cause, Outcome
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
-from freehold.claims.model import Account, Holder
+from freehold.claims.model import Account
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
-from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_webhook.utilities import CustomKindValidator
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.memory_kube import MemoryKube
 
 
@@ -41,16 +41,17 @@ async def admit(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
 ) -> AdmissionResult:
     """Return the admission result for a PostgresDatabase. With `old`, the request is an update."""
-    admission = CustomKindValidator(ClaimStore(kube, resolve_holder), OwnerDetail.FULL, ScriptPolicy(), frozenset())
-    requester = Holder(
-        group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}"
-    )
-    metadata = {"name": name, "namespace": namespace}
+    store = ClaimStore(kube, resolve_holder)
+    admission = AdmissionValidator(store, store.get, allowed_hosts=[], conflict_detail=OwnerDetail.FULL)
+    metadata = {"name": name, "namespace": namespace, "uid": f"{namespace}-{name}"}
     new, before = (
         Object({"kind": DATABASE.name, "metadata": metadata, "spec": each}) if each else None for each in (spec, old)
     )
-    assert new is not None
-    return await admission.decide(DATABASE, new, before, requester, dry_run=False)
+    return await admission.review(
+        AdmissionRequest(
+            "7", "UPDATE" if old else "CREATE", POSTGRES_GROUP, DATABASE.name, namespace, "", "jane", False, new, before
+        )
+    )
 
 
 async def test_database_has_one_owner_across_namespaces(kube: MemoryKube) -> None:

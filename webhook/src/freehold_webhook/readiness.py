@@ -11,11 +11,24 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from prometheus_client import Counter, Gauge
+
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
 from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS, Object
+from freehold.telemetry.metrics import REGISTRY
 from freehold.telemetry.tls import CertificateError, ServingCertificate
-from freehold_webhook.metrics import CERTIFICATE_EXPIRY, CERTIFICATE_FAILURES
+
+CERTIFICATE_EXPIRY = Gauge(
+    "freehold_webhook_certificate_expiry_timestamp_seconds",
+    "When the certificate that is served expires, in Unix time.",
+    registry=REGISTRY,
+)
+CERTIFICATE_FAILURES = Counter(
+    "freehold_webhook_certificate_failures",
+    "New certificates that could not be loaded; the old one is still served.",
+    registry=REGISTRY,
+)
 
 
 class WebhookCertificate(ServingCertificate):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pydantic import ValidationError
 
+from freehold.admission.subject import Subject
+from freehold.admission.validate import spec_error
 from freehold.api.annotations import IN_USE
 from freehold.api.model import format_validation_error
 from freehold.kube.errors import NotFound
@@ -65,9 +67,10 @@ class ClusterClassReconciler:
 
 def _ready_condition(resource: Object) -> ConditionUpdate:
     try:
-        errors = CLUSTER_CLASS.validate(resource.parsed(PostgresClusterClassSpec))
+        finding = spec_error(Subject(CLUSTER_CLASS, resource, resource.parsed(PostgresClusterClassSpec)))
+        message = finding.message if finding else ""
     except ValidationError as error:
-        errors = (f"the manifest can't be used: {format_validation_error(error)}",)
-    if errors:
-        return ConditionUpdate("False", "InvalidConfiguration", "; ".join(errors))
+        message = f"the manifest can't be used: {format_validation_error(error)}"
+    if message:
+        return ConditionUpdate("False", "InvalidConfiguration", message)
     return ConditionUpdate("True", "Valid", "clusters can be of this class")

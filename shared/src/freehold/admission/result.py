@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from enum import Enum, StrEnum
+from dataclasses import dataclass, field, replace
+from enum import Enum, StrEnum, auto
+
+from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending
 
 
 class Outcome(Enum):
@@ -63,3 +65,65 @@ def denied(cause: str, message: str) -> AdmissionResult:
 
 def undecided(cause: str, message: str) -> AdmissionResult:
     return AdmissionResult(Outcome.UNDECIDED, cause, message)
+
+
+class Severity(Enum):
+    """Effect of a finding on the resource."""
+
+    OK = auto()
+    WARNING = auto()
+    TOLERATED = auto()
+    """An error that the update did not introduce. The update is admitted, but the resource is not reconciled."""
+    UNDECIDED = auto()
+    DENIED = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """One result of a check. Each caller maps it to a denial, a condition or a table row.
+
+    Attributes:
+        cause: A `Cause`, or the reason from an allowlist check.
+        tolerable: True if an update is admitted when the old spec has the same finding, so that a resource can be
+            paused, released or fixed in steps.
+        redacted: Replaces the message in an admission response, if the requester must not learn the details.
+        claim: Outcome of the claim that the finding describes.
+        check: Name of the check.
+    """
+
+    severity: Severity
+    messages: tuple[str, ...]
+    cause: str = Cause.NONE
+    tolerable: bool = field(default=False, compare=False)
+    redacted: str = ""
+    claim: Acquired | TransferPending | ClaimConflict | HolderUnknown | None = None
+    check: str = field(default="", compare=False)
+
+    @property
+    def message(self) -> str:
+        """All messages on one line."""
+        return "; ".join(self.messages)
+
+    @property
+    def blocks(self) -> bool:
+        """True if no further check runs."""
+        return self.severity in (Severity.UNDECIDED, Severity.DENIED)
+
+    def tolerated(self) -> Finding:
+        """Return a copy that does not block the request."""
+        return replace(self, severity=Severity.TOLERATED) if self.blocks else self
+
+
+def error(cause: str, *messages: str, tolerable: bool = False) -> Finding:
+    """Return a finding that denies the resource."""
+    return Finding(Severity.DENIED, messages, cause, tolerable)
+
+
+def warning(message: str) -> Finding:
+    """Return a finding about a setting that is valid but probably wrong."""
+    return Finding(Severity.WARNING, (message,))
+
+
+def missing_dependency(message: str, *, redacted: str = "") -> Finding:
+    """Return a finding that leaves the resource undecided until a dependency exists."""
+    return Finding(Severity.UNDECIDED, (message,), Cause.DEPENDENCY, redacted=redacted)

@@ -12,6 +12,7 @@ from typing import Annotated
 import typer
 
 from freehold.base.identity import HASH_LENGTH
+from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS, DeclaredKind
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec
@@ -32,7 +33,7 @@ from freehold.cli.claim_search import (
 from freehold.cli.cluster import ContextOption, ListCache, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
-from freehold.cli.kinds import parse_kind
+from freehold.cli.kinds import is_named, parse_kind
 from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
@@ -212,14 +213,14 @@ async def _find_one_claim(store: ClaimStore, query: str | ObjectQuery) -> Claim:
 
 def _requests_from_file(file: Path) -> list[ExplainRequest]:
     try:
-        manifests = load_manifests([file])
+        manifests = load_manifests([file], *(each.resource for each in CUSTOM_KINDS.values()))
     except ManifestError as error:
         raise console.fail(str(error), EXIT_USAGE) from error
     if not manifests:
         raise console.fail(f"{file}: no manifest is of a kind that has an object ({', '.join(KINDS)})", EXIT_USAGE)
     return [
         ExplainRequest(
-            KINDS[each["kind"]],
+            DECLARED_KINDS[each["kind"]],
             manifest_namespace(each),
             each["metadata"]["name"],
             each.get("spec") or {},
@@ -231,7 +232,9 @@ def _requests_from_file(file: Path) -> list[ExplainRequest]:
 
 def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
     namespace, _, name = qualified_name.rpartition("/")
-    return ExplainRequest(parse_kind(kind), namespace or "default", name)
+    custom = (each for each in CUSTOM_KINDS.values() if is_named(each.resource, kind))
+    found: DeclaredKind = next(custom, None) or parse_kind(kind)
+    return ExplainRequest(found, (namespace or "default") if found.resource.path.namespaced else "", name)
 
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:

@@ -1,3 +1,5 @@
+"""Format the findings of the admission checks for `freehold claims explain` and `freehold plan`."""
+
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator, Mapping
@@ -6,24 +8,22 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from pydantic import ValidationError
-
-from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Identity
-from freehold.catalog import conflicts
+from freehold.admission.claim import claimed_identities
+from freehold.admission.result import Finding, Severity
+from freehold.admission.subject import Policy, SnowflakeSubject, Subject, needs_admission, only_pauses
+from freehold.admission.validate import AnySubject, admit
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.resolve import Resolved, Unresolved, resolve
-from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, TransferPending, acquire
-from freehold.claims.model import Claim, Holder, new_claim
+from freehold.catalog.registry import DeclaredKind
+from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, HolderUnknown, TransferPending
+from freehold.claims.model import Holder
 from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
 from freehold.claims.store import ClaimStore
-from freehold.cli.manifests import error_messages, spec_errors
-from freehold.kube.objects import NAMESPACES, Object
+from freehold.cli.manifests import apply_manifest, error_messages
+from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner import allowlists, diff, hashes, validation
-from freehold.snowflake.planner.allowlists import AccessRequest
-from freehold.snowflake.planner.statements import check_create
+
+_POLICY = Policy(conflict_detail=OwnerDetail.FULL)
+"""The installation's flags cannot be read from here. A user who can read claims can see their holders anyway."""
 
 
 class CheckResult(StrEnum):
@@ -35,12 +35,26 @@ class CheckResult(StrEnum):
     NOTE = "note"
 
 
+_RESULTS = {
+    Severity.OK: CheckResult.OK,
+    Severity.WARNING: CheckResult.NOTE,
+    Severity.TOLERATED: CheckResult.NOTE,
+    Severity.UNDECIDED: CheckResult.UNKNOWN,
+    Severity.DENIED: CheckResult.REFUSED,
+}
+
+
 @dataclass(frozen=True, slots=True)
 class AdmissionFinding:
-    """The result of one admission check, with a message that describes the problem and the remedy."""
+    """One row of an explanation, with a message that describes the problem and the remedy.
+
+    Attributes:
+        stalls: True if the update is admitted, but the controller will not reconcile the resource.
+    """
 
     verdict: CheckResult
     why: str
+    stalls: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,14 +66,14 @@ class ExplainRequest:
         annotations: Annotations from the manifest.
     """
 
-    kind: Kind
+    kind: DeclaredKind
     namespace: str
     name: str
     spec: Mapping[str, Any] | None = None
     annotations: Mapping[str, str] = field(default_factory=dict)
 
     def __str__(self) -> str:
-        return f"{self.kind.name} {self.namespace}/{self.name}"
+        return f"{self.kind.name} {self.namespace}/{self.name}" if self.namespace else f"{self.kind.name} {self.name}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +89,7 @@ class Explanation:
         return all(each.verdict in (CheckResult.OK, CheckResult.NOTE) for each in self.findings)
 
     def to_json(self) -> dict[str, Any]:
-        """For programs."""
+        """Return the explanation for `--output=json`."""
         request = self.request
         return {
             "kind": request.kind.name,
@@ -92,165 +106,114 @@ async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explan
     Raises:
         ApiError: An API request failed.
     """
-    return await explain_with_stored(
-        store, request, await store.get(request.kind.resource.path, request.namespace, request.name)
-    )
+    resource = stored = await store.get(request.kind.resource.path, request.namespace, request.name)
+    if request.spec is not None:
+        metadata = {"name": request.name, "namespace": request.namespace, "annotations": request.annotations}
+        resource = apply_manifest({"kind": request.kind.name, "metadata": metadata, "spec": request.spec}, stored)
+    if resource is None:
+        message = "there is no such resource: name another one, or a file of manifests"
+        return Explanation(request, (AdmissionFinding(CheckResult.REFUSED, message),))
+    return Explanation(request, await explain_change(store, request.kind, resource, stored))
 
 
-async def explain_with_stored(store: ClaimStore, request: ExplainRequest, stored: Object | None) -> Explanation:
-    """Like `explain_resource`, but take the stored resource (None if it does not exist) instead of reading it."""
-    return Explanation(request, tuple([each async for each in _run_checks(store, request, stored)]))
-
-
-async def _run_checks(
-    store: ClaimStore, request: ExplainRequest, stored: Object | None
-) -> AsyncIterator[AdmissionFinding]:
-    kind, raw_spec = request.kind, request.spec
-    if raw_spec is None:
-        if stored is None:
-            yield AdmissionFinding(
-                CheckResult.REFUSED, "there is no such resource: name another one, or a file of manifests"
-            )
-            return
-        raw_spec = stored.spec
-    try:
-        spec = kind.spec.model_validate(raw_spec)
-        resolved = await resolve(kind, request.namespace, spec, store.get)
-        faulty = spec_errors(kind, spec)
-        errors = (*_immutable_field_errors(request, spec, stored), *faulty)
-        if not faulty:
-            # As in admission, build the CREATE statement to detect names that cannot be written in SQL.
-            check_create(kind, spec)
-    except (InvalidName, ValidationError) as error:
-        for reason in error_messages(error):
-            yield AdmissionFinding(CheckResult.REFUSED, reason)
-        return
-    for each in errors:
-        yield AdmissionFinding(CheckResult.REFUSED, each)
-    for each in diff.spec_warnings(kind, spec):
-        yield AdmissionFinding(CheckResult.NOTE, each)
-    if isinstance(resolved, Unresolved):
-        yield AdmissionFinding(
-            CheckResult.UNKNOWN, f"{resolved}: what the resource stands for isn't known before that is mended"
-        )
-        return
-    async for finding in _check_ownership(store, request, stored, spec, resolved):
-        yield finding
-
-
-def _immutable_field_errors(request: ExplainRequest, spec: SnowflakeSpec, stored: Object | None) -> Iterator[str]:
-    kind = request.kind
-    if stored is not None and (
-        immutable_changes := validation.recreate_errors(kind, kind.spec.model_validate(stored.spec), spec)
-    ):
-        spec_hash = hashes.spec_hash(kind, spec)
-        if not validation.force_new_confirmed(request.annotations, spec_hash):
-            yield validation.format_recreate_denial(immutable_changes, spec_hash)
-
-
-async def _check_ownership(
-    store: ClaimStore, request: ExplainRequest, stored: Object | None, spec: SnowflakeSpec, resolved: Resolved
-) -> AsyncIterator[AdmissionFinding]:
-    """Check the allowlists of the ProviderConfig, then the claims."""
-    yield await _check_allowlists(store, request, spec, resolved)
-    provider, identities = resolved.provider, resolved.identities
-    if spec.management_policies.observe_only:
-        yield AdmissionFinding(CheckResult.OK, "it only observes, so it claims nothing")
-        return
-    if provider.account is None or identities is None:
-        yield AdmissionFinding(
-            CheckResult.UNKNOWN,
-            f"ProviderConfig {provider.namespace}/{provider.name} has not logged in to its account yet: see its "
-            "condition Ready",
-        )
-        return
-    path = request.kind.resource.path
-    uid = stored.uid if stored else ""
-    requester = Holder(group=path.group, kind=path.kind, namespace=request.namespace, name=request.name, uid=uid)
-    for identity in identities:
-        yield await _check_claim(store, new_claim(identity, provider.account.name, requester))
-    if stored is not None:
-        stale = find_stale_claims(await list_held_claims(store, requester), identities)
-        for held_claim in stale.pinned:
-            yield AdmissionFinding(CheckResult.REFUSED, _format_identity_change(held_claim, identities))
-        for held_claim in stale.bound:
-            yield AdmissionFinding(
-                CheckResult.NOTE, f"{held_claim.spec.identity.fqn} isn't asked for any more, and is taken away"
-            )
-
-
-async def list_held_claims(store: ClaimStore, holder: Holder) -> list[Claim]:
-    """Return the claims that a resource holds.
+async def explain_change(
+    store: ClaimStore, kind: DeclaredKind, resource: Object, stored: Object | None
+) -> tuple[AdmissionFinding, ...]:
+    """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new.
 
     Raises:
         ApiError: An API request failed.
     """
-    return [each for each in await store.list_by_holder(holder) if each.spec.holder.is_same(holder)]
+    try:
+        subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, _POLICY)
+        return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))
+    except ValueError as error:
+        return tuple(AdmissionFinding(CheckResult.REFUSED, each) for each in error_messages(error))
 
 
-async def _check_allowlists(
-    store: ClaimStore, request: ExplainRequest, spec: SnowflakeSpec, resolved: Resolved
-) -> AdmissionFinding:
-    provider = resolved.provider
-    namespace_object = (
-        await store.get(NAMESPACES, "", request.namespace) if provider.spec.allowed_namespace_selector else None
-    )
-    labels = namespace_object.labels if namespace_object else {}
-    usage = AccessRequest.from_spec(request.kind, request.namespace, labels, spec, resolved.names)
-    denial = allowlists.check_access(provider.spec, (provider.namespace, provider.name), usage)
-    if denial is None:
-        return AdmissionFinding(CheckResult.OK, f"ProviderConfig {provider.namespace}/{provider.name} allows it")
-    if denial.reason == "PrivilegedRoleNotAllowed":
-        # Allowed privileged roles are a flag of the Freehold processes, which cannot be read from here.
-        return AdmissionFinding(CheckResult.UNKNOWN, f"unless the installation is told to allow it: {denial.message}")
-    return AdmissionFinding(CheckResult.REFUSED, denial.message)
+async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None) -> AsyncIterator[AdmissionFinding]:
+    """Yield the webhook's findings for a change. For an admitted update, add the reconciler's as notes.
+
+    The webhook does not check an unchanged spec, so only the reconciler's findings count for it.
+    """
+    request = subject.replacing(stored)
+    new, old = _with_defaults(request), _with_defaults(request.old) if request.old else None
+    updates = old is not None and needs_admission(new, old)
+    if updates:
+        findings = await admit(request, store, dry_run=True)
+        denied = any(each.blocks for each in findings) and not only_pauses(new, old)
+        for finding in findings:
+            if denied or (finding.severity is Severity.WARNING and not finding.claim):
+                for row in _format(finding, subject.holder, store.now()):
+                    yield row
+        if denied:
+            return
+    findings = await admit(subject if old else request, store, dry_run=True)
+    if stored and isinstance(subject.kind, Kind) and not any(each.blocks for each in findings):
+        findings += [each async for each in _stale_claims(store, subject)]
+    for finding in findings:
+        for row in _format(finding.tolerated() if updates else finding, subject.holder, store.now()):
+            yield row
 
 
-async def _check_claim(store: ClaimStore, requested: Claim) -> AdmissionFinding:
-    """Report who would hold a claim, based on a dry run."""
-    outcome = await acquire(store, requested, dry_run=True)
-    identity = outcome.claim.spec.identity
-    description, holder = f"{identity.fqn} in account {identity.account.name}", outcome.claim.spec.holder
+def _with_defaults(subject: AnySubject) -> Object:
+    """Return the resource with all defaults in its spec, so that a manifest can be compared with a stored resource."""
+    return Object({**subject.resource.raw, "spec": subject.spec.model_dump(by_alias=True)})
+
+
+async def _stale_claims(store: ClaimStore, subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Yield a finding for each claim that the resource holds and no longer declares."""
+    if not (identities := sorted(await claimed_identities(subject))):
+        return
+    stale = find_stale_claims(await store.list_by_holder(subject.holder), identities)
+    current = ", ".join(f"{each.fqn} in {each.account}" for each in identities)
+    for owned in (each.spec.identity for each in stale.pinned):
+        message = (
+            f"the resource owns {owned.fqn} in {owned.account.key}, but stands for {current} now: change the reference "
+            "or provider back, or delete the resource and apply it again"
+        )
+        yield Finding(Severity.DENIED, (message,))
+    for each in stale.bound:
+        yield Finding(Severity.WARNING, (f"{each.spec.identity.fqn} isn't asked for any more, and is taken away",))
+
+
+def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[AdmissionFinding]:
+    result, messages = _RESULTS[finding.severity], finding.messages
+    stalls = finding.severity is Severity.TOLERATED
+    if finding.claim:
+        messages = (_format_claim(finding, finding.claim, requester, now),)
+        result = CheckResult.OK if isinstance(finding.claim, TransferPending) else result
+    elif finding.cause == "PrivilegedRoleNotAllowed":
+        messages, stalls = (f"unless the installation is told to allow it: {finding.message}",), False
+        result = CheckResult.UNKNOWN if finding.blocks else result
+    for each in messages:
+        why = f"the update is admitted, but the resource is not reconciled: {each}" if stalls else each
+        yield AdmissionFinding(result, why, stalls)
+
+
+def _format_claim(
+    finding: Finding,
+    outcome: Acquired | TransferPending | ClaimConflict | HolderUnknown,
+    requester: Holder,
+    now: datetime,
+) -> str:
+    identity, holder = outcome.claim.spec.identity, outcome.claim.spec.holder
+    description = f"{identity.fqn} in account {identity.account.name}"
     match outcome:
         case Acquired(mode=AcquireMode.CREATED):
-            return AdmissionFinding(CheckResult.OK, f"nobody has claimed {description}")
+            return f"nobody has claimed {description}"
         case Acquired(mode=AcquireMode.KEPT):
-            return AdmissionFinding(CheckResult.OK, f"the resource owns {description}")
-        case Acquired() if holder.is_same(requested.spec.holder):
-            return AdmissionFinding(CheckResult.OK, f"{description} is its own, as it was before the resource went")
+            return f"the resource owns {description}"
+        case Acquired() if holder.is_same(requester):
+            return f"{description} is its own, as it was before the resource went"
         case Acquired():
-            return AdmissionFinding(
-                CheckResult.OK, f"{description} is free to be taken: {holder} doesn't stand for it any more"
-            )
+            return f"{description} is free to be taken: {holder} doesn't stand for it any more"
         case TransferPending():
-            return AdmissionFinding(CheckResult.OK, f"{description} goes over to it when {holder} is deleted")
-        case ClaimConflict():
-            return AdmissionFinding(
-                CheckResult.REFUSED, _format_conflict(outcome.claim, requested.spec.holder, store.now())
-            )
-        case _:
-            return AdmissionFinding(
-                CheckResult.UNKNOWN,
-                f"{description} is claimed by {holder}, and {outcome.reason}: see to it that you may read that too",
-            )
-
-
-def _format_conflict(held_claim: Claim, requester: Holder, now: datetime) -> str:
-    since = held_claim.held_since
-    is_recent = since is None or now - since < GRACE_PERIOD
-    grace_hint = (
-        f"; its owner has it for less than {GRACE_PERIOD.seconds} s, and whether it stays with that shows then"
-        if is_recent
-        else ""
-    )
-    # A user who can read claims can see their holders anyway.
-    return conflicts.conflict_message(held_claim, requester, OwnerDetail.FULL) + grace_hint
-
-
-def _format_identity_change(held_claim: Claim, identities: tuple[Identity, ...]) -> str:
-    identity = held_claim.spec.identity
-    current = ", ".join(f"{each.fqn} in {each.account}" for each in identities)
-    return (
-        f"the resource owns {identity.fqn} in {identity.account.key}, but stands for {current} now: change the reference or "
-        "provider back, or delete the resource and apply it again"
-    )
+            return f"{description} goes over to it when {holder} is deleted"
+        case HolderUnknown():
+            return f"{description} is claimed by {holder}, and {outcome.reason}: see to it that you may read that too"
+    since = outcome.claim.held_since
+    if since is not None and now - since >= GRACE_PERIOD:
+        return finding.message
+    hint = f"its owner has it for less than {GRACE_PERIOD.seconds} s, and whether it stays with that shows then"
+    return f"{finding.message}; {hint}"

@@ -18,6 +18,7 @@ from typing import Annotated, Any, TextIO
 import typer
 import yaml
 
+from freehold.admission.checks import spec_errors
 from freehold.base.identifiers import MAX_LENGTH, qualified, unquote
 from freehold.base.identity import digest
 from freehold.catalog.crd import structural_schema
@@ -252,7 +253,7 @@ def _read_state(state: TextIO) -> list[TerraformInstance]:
 
 def _build_manifest(instance: TerraformInstance, metadata: dict[str, str]) -> dict[str, Any]:
     kind, spec, omitted = convert_instance(instance)
-    if errors := manifests.spec_errors(kind, kind.spec.model_validate(spec)):
+    if errors := spec_errors(kind, kind.spec.model_validate(spec)):
         raise manifests.InvalidManifest(errors)
     if omitted:
         console.warning(f"{instance.address}: left unmanaged: {', '.join(omitted)}")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from freehold.api.resource import Resource
 from freehold.cli import console
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -23,13 +24,14 @@ def kinds() -> None:
     console.print_table(("KIND", "SHORT", "OBJECT", "INSIDE", "CONTROLLER", "HOLDS DATA"), rows)
 
 
+def is_named(resource: Resource, query: str) -> bool:
+    """Return True if `query` is the kind, plural or a short name of the resource, ignoring case like kubectl."""
+    return query.lower() in map(str.lower, (resource.kind, resource.path.plural, *resource.short_names))
+
+
 def find_kind(query: str) -> Kind | None:
-    """Find a kind by name, plural or short name, ignoring case like kubectl. Return None if there is no match."""
-    for kind in KINDS.values():
-        names = (kind.name, kind.resource.path.plural, *kind.resource.short_names)
-        if query.lower() in (name.lower() for name in names):
-            return kind
-    return None
+    """Return the Snowflake kind that `query` names, or None."""
+    return next((each for each in KINDS.values() if is_named(each.resource, query)), None)
 
 
 def parse_kind(name: str) -> Kind:

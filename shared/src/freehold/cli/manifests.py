@@ -13,10 +13,8 @@ from pydantic import ValidationError
 
 from freehold.api.resource import Resource
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner import validation
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
 
 
 class ManifestError(ValueError):
@@ -84,10 +82,13 @@ def manifest_namespace(manifest: Mapping[str, Any]) -> str:
     return str(manifest["metadata"].get("namespace", "default"))
 
 
-def spec_errors(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
-    """Return the errors for which admission would deny the spec, regardless of other resources."""
-    unsupported = (f"spec.{field} isn't supported: {reason}" for field, reason in unsupported_fields(spec))
-    return (*unsupported, *validation.validate_spec(kind, spec))
+def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object:
+    """Return the resource as it would be after applying the manifest. Existing annotations are preserved."""
+    key = {"name": manifest["metadata"]["name"], "namespace": manifest_namespace(manifest)}
+    stored_metadata = stored.metadata if stored else {}
+    annotations = {**(stored_metadata.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
+    metadata = {**stored_metadata, **manifest["metadata"], **key, "annotations": annotations}
+    return Object({**manifest, "metadata": metadata, "status": stored.status if stored else {}})
 
 
 def error_messages(error: ValueError | LookupError) -> Iterator[str]:

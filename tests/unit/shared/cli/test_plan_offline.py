@@ -69,7 +69,7 @@ def test_plan_reports_invalid_and_unsupported_fields(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, bad)])
     assert result.exit_code == 1
     assert "spec.logLevel: Input should be 'TRACE'" in result.stderr
-    assert "spec.tags isn't supported" in result.stderr
+    assert "spec.tags: declare a TagAssociation" in result.stderr
 
 
 def test_kinds_lists_every_kind() -> None:

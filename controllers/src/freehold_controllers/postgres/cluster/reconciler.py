@@ -12,6 +12,8 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
+from freehold.admission.subject import Subject
+from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER
 from freehold.api.model import format_validation_error
 from freehold.claims.model import Holder
@@ -152,8 +154,10 @@ class ClusterReconciler:
             raise ReconcileError(
                 "InvalidConfiguration", f"its class can't be used: {format_validation_error(error)}"
             ) from error
-        if errors := effective.effective_errors(merged, ctx.owner.name):
-            raise ReconcileError("InvalidConfiguration", "; ".join(errors))
+        subject = Subject(cluster.CLUSTER, ctx.resource, spec, parents={class_.key: class_})
+        # The errors of the merged spec include those of the cluster's own settings, so they are reported first.
+        if finding := await reference_error(subject) or spec_error(subject):
+            raise ReconcileError("InvalidConfiguration", finding.message)
         return merged
 
     def _summarize(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:

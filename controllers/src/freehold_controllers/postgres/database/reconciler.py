@@ -15,12 +15,15 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
+from freehold.admission import checks_postgres
+from freehold.admission.subject import Subject
+from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.model import format_validation_error
 from freehold.claims import rules
 from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
-from freehold.postgres.api.cluster import PostgresClusterSpec, namespace_denial
+from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.api.database import DATABASE, ROLE_CLASS, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
 from freehold.postgres.cnpg.phases import Phase
@@ -123,7 +126,8 @@ async def _prepare(resource: DatabaseResource) -> None:
     cluster, deps = resource.cluster, resource.cluster.deps
     try:
         spec = resource.resource.parsed(PostgresDatabaseSpec)
-        cluster_spec = cluster.resource.parsed(PostgresClusterSpec) if cluster.resource else None
+        if cluster.resource:
+            cluster.resource.parsed(PostgresClusterSpec)
     except ValidationError as error:
         raise ReconcileError(
             "InvalidConfiguration", f"a manifest can't be used: {format_validation_error(error)}"
@@ -137,10 +141,8 @@ async def _prepare(resource: DatabaseResource) -> None:
         )
     if resource.resource.deleting:
         await _mark_for_removal(resource)
-    elif errors := DATABASE.validate(spec):
-        raise ReconcileError("InvalidConfiguration", "; ".join(errors))
-    elif cluster_spec and (denial := namespace_denial(cluster_spec, cluster.key, resource.resource.namespace)):
-        raise ReconcileError("NamespaceNotAllowed", denial)
+    elif denial := await _admission_error(resource, spec):
+        raise denial
     elif cluster.resource is None and isinstance(cluster.state, ReconcileError):
         raise cluster.state
     else:
@@ -155,6 +157,17 @@ async def _prepare(resource: DatabaseResource) -> None:
             elif _is_manageable(database):
                 await delete.retire_roles(database, database.entry)
     await resource.checkpoint()
+
+
+async def _admission_error(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> ReconcileError | None:
+    """Return the error of the admission checks that blocks the whole resource, or None."""
+    subject = Subject(DATABASE, resource.resource, spec, parents={resource.cluster.key: resource.cluster.resource})
+    finding = spec_error(subject) or await reference_error(subject)
+    # A forbidden extension blocks only its own database, which reports it.
+    if finding is None or finding.check == checks_postgres.extensions_allowed.__name__:
+        return None
+    forbidden = finding.check == checks_postgres.namespace_allowed.__name__
+    return ReconcileError("NamespaceNotAllowed" if forbidden else "InvalidConfiguration", finding.message)
 
 
 async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> None:

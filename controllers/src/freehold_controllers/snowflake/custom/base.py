@@ -8,6 +8,9 @@ from typing import TypeVar
 
 from pydantic import ValidationError
 
+from freehold.admission.result import Cause, Finding
+from freehold.admission.subject import Subject
+from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.common import Status
 from freehold.api.model import Model, format_validation_error
@@ -73,10 +76,18 @@ class ReconcileContext:
             raise ReconcileError(
                 Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
             ) from error
-        # Repeat the webhook's validation, because the webhook may be disabled.
-        if not self.resource.deleting and (errors := self.custom_kind.validate(spec)):
-            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
+        if not self.resource.deleting:
+            self.check_spec(spec)
         return spec
+
+    def check_spec(self, spec: Model) -> None:
+        """Raise `ReconcileError` if a spec check of admission fails."""
+        _raise_for(spec_error(Subject(self.custom_kind, self.resource, spec, policy=self.deps.policy)))
+
+    async def check_references(self, spec: Model) -> None:
+        """Raise `ReconcileError` if a reference check of admission fails, such as an allowlist."""
+        get = self.deps.getter_for(self.key)
+        _raise_for(await reference_error(Subject(self.custom_kind, self.resource, spec, get, self.deps.policy)))
 
     async def acquire_claims(self, identities: Sequence[Identity], account_name: str) -> HeldClaims:
         """Add the finalizer, then acquire the claims. In this order, a crash cannot leak a claim.
@@ -88,6 +99,11 @@ class ReconcileContext:
         if not deps.read_only:
             self.status.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)
         return await acquire_claims(deps, self, identities, account_name)
+
+
+def _raise_for(finding: Finding | None) -> None:
+    if finding:
+        raise ReconcileError(Reason(finding.cause), finding.message, keeps_ready=finding.cause == Cause.DEPENDENCY)
 
 
 class CustomReconciler(Reconciler[ReconcileContext]):

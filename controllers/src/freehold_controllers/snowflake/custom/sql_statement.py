@@ -23,13 +23,11 @@ from freehold.snowflake.kinds.custom.sql_statement import (
     ObserveResult,
     ScriptContext,
     SQLStatementSpec,
-    context_objects,
     execute_hash,
     identity,
     statement_timeout,
 )
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -57,7 +55,6 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.drop import crd_terminating
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
-from freehold_controllers.snowflake.managed.prepare import check_permission
 
 MAX_OBSERVE_ROWS = 10_000
 """Maximum number of rows read from `spec.observe`."""
@@ -409,23 +406,20 @@ class SQLStatementReconciler(CustomReconciler):
 
     def _validated_spec(self, ctx: ReconcileContext) -> SQLStatementSpec:
         """Parse the spec and check it against the SQL policy, even if the resource is being deleted."""
-        policy = self._deps.sql_policy
-        if not policy.enabled:
+        if not self._deps.sql_policy.enabled:
             message = (
                 "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
             )
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(SQLStatementSpec)
-        if errors := SQL_STATEMENT.validate(spec) or SQL_STATEMENT.denials(spec, policy):
-            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
+        if ctx.resource.deleting:
+            ctx.check_spec(spec)
         return spec
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
         """Return the ProviderConfig's login after checking its allowlists."""
-        deps, namespace = self._deps, ctx.resource.namespace
-        login = await deps.connector.login(ctx.key, *_provider_ref(ctx, spec), deleting=deleting)
-        usage = AccessRequest(SQL_STATEMENT, namespace, {}, context_objects(spec), spec.use_role)
-        await check_permission(deps, ctx.key, spec, usage)
+        login = await self._deps.connector.login(ctx.key, *_provider_ref(ctx, spec), deleting=deleting)
+        await ctx.check_references(spec)
         return login
 
     def _build_runner(self, ctx: ReconcileContext, spec: SQLStatementSpec, login: VerifiedLogin) -> ScriptRunner:

@@ -8,6 +8,9 @@ from typing import Any, Self
 
 from pydantic import ValidationError
 
+from freehold.admission.checks import fields_renderable
+from freehold.admission.subject import Policy, Subject
+from freehold.admission.validate import spec_error
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, RECONCILE_NOW, is_abandoned, is_force_destroy
 from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
@@ -21,11 +24,9 @@ from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
-from freehold.snowflake.planner import validation
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common import status
@@ -71,10 +72,9 @@ class ManagedResource:
             raise ReconcileError(
                 Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
             ) from error
-        if isinstance(spec, kind.spec):
-            unsupported = (f"spec.{name}: {reason}" for name, reason in unsupported_fields(spec))
-            if message := "; ".join([*unsupported, *validation.validate_spec(kind, spec)]):
-                raise ReconcileError(Reason.VALIDATION_FAILED, message)
+        if isinstance(spec, kind.spec) and (finding := spec_error(Subject(kind, resource, spec))):
+            prefix = "the manifest can't be used: " if finding.check == fields_renderable.__name__ else ""
+            raise ReconcileError(Reason(finding.cause), prefix + finding.message)
         return cls(resource, kind, spec)
 
     @property
@@ -183,6 +183,11 @@ class Dependencies(CommonDependencies):
     create_or_alter_unsupported: set[tuple[str, str]] = field(default_factory=set)
     taken_names: NameTakenCache = field(default_factory=NameTakenCache)
     graph_locks: LocalLocks = field(default_factory=LocalLocks)
+
+    @property
+    def policy(self) -> Policy:
+        """The settings that the admission checks enforce. `getter_for` rejects references to disabled kinds."""
+        return Policy(privileged_roles=self.allowed_privileged_roles, scripts=self.sql_policy)
 
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.

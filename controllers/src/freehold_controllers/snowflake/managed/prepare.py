@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from typing import cast
 
 from pydantic import ValidationError
 
+from freehold.admission import checks
+from freehold.admission.result import Cause
+from freehold.admission.subject import Subject
+from freehold.admission.validate import reference_error
 from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
-from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
-from freehold.catalog.resolve import Provider, Resolved, Unresolved, cross_schema_reference, resolve, resolve_provider
+from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
-from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.kinds.registry import KINDS
@@ -44,13 +48,11 @@ async def resolve_dependencies(
         tracked: Names of the fields that have been applied.
 
     Raises:
-        ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another account
-            or schema, or has a name that is invalid for the field. Or a Secret or key is missing or unusable, in which
+        ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another
+            account, or has a name that is invalid for the field. Or a Secret or key is missing or unusable, in which
             case the values applied earlier stay in effect.
         ApiError: The API server did not respond.
     """
-    if problem := await cross_schema_reference(managed.kind, managed.object.namespace, managed.spec, get):
-        raise unresolved_error(problem)
     reader = _DependencyReader(managed, account, get, secrets)
     try:
         return await prepare_spec(managed.kind, managed.object.namespace, managed.spec, tracked, reader)
@@ -184,53 +186,37 @@ def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event:
 
 
 async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:
-    """Resolve the names of the resource's objects and check that its ProviderConfig allows them.
+    """Run the reference checks of admission, and return the names of the resource's objects.
 
     Raises:
         ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
     """
-    get = deps.getter_for(managed.key)
-    try:
-        outcome = await resolve(managed.kind, managed.object.namespace, managed.spec, get)
-    except InvalidName as error:
-        raise ReconcileError(Reason.VALIDATION_FAILED, str(error)) from error
-    # Check permissions first, so that errors do not reveal whether a forbidden reference exists.
-    if outcome.provider is not None:
-        names = outcome.names if isinstance(outcome, Resolved) else ()
-        usage = allowlists.AccessRequest.from_spec(managed.kind, managed.object.namespace, {}, managed.spec, names)
-        await _check_allowlists(outcome.provider, deps, managed.key, usage)
-    if isinstance(outcome, Unresolved):
-        raise unresolved_error(str(outcome))
-    return outcome
+    subject = Subject(managed.kind, managed.object, managed.spec, deps.getter_for(managed.key), deps.policy)
+    if finding := await reference_error(subject):
+        if finding.cause == Cause.DEPENDENCY or finding.check == checks.references_in_schema.__name__:
+            raise unresolved_error(finding.message)
+        raise ReconcileError(Reason(finding.cause), finding.message)
+    # The checks have rejected every other resolution.
+    return cast("Resolved", await subject.resolve())
 
 
 async def check_permission(
     deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: allowlists.AccessRequest
 ) -> None:
-    """Repeat the webhook's allowlist check. The webhook may be disabled, or the ProviderConfig may have changed.
+    """Check the allowlists for an object that the spec may no longer declare.
 
     Args:
         dependent: The resource. It is enqueued when the result may change.
-        usage: The requested access. Namespace labels are filled in here if the ProviderConfig selects on them.
 
     Raises:
         ReconcileError: The request is denied, or the ProviderConfig does not exist.
     """
-    provider = await resolve_provider(dependent.namespace, spec, deps.getter_for(dependent))
+    get = deps.getter_for(dependent)
+    provider = await resolve_provider(dependent.namespace, spec, get)
     if isinstance(provider, Unresolved):
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True)
-    await _check_allowlists(provider, deps, dependent, usage)
-
-
-async def _check_allowlists(
-    provider: Provider, deps: Dependencies, dependent: Key, usage: allowlists.AccessRequest
-) -> None:
-    has_selector = provider.spec.allowed_namespace_selector is not None
-    if has_selector and (namespace := await deps.getter_for(dependent)(NAMESPACES, "", dependent.namespace)):
-        usage = replace(usage, labels=namespace.labels)
-    provider_key, allowed = (provider.namespace, provider.name), deps.allowed_privileged_roles
-    if denied := allowlists.check_access(provider.spec, provider_key, usage, allowed_privileged_roles=allowed):
-        raise ReconcileError(Reason(denied.reason), denied.message)
+    if denial := await checks.access_denial(provider, usage, get, deps.policy):
+        raise ReconcileError(Reason(denial.reason), denial.message)
 
 
 def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:

@@ -12,6 +12,7 @@ import typer
 from pydantic import ValidationError
 from typer.core import TyperCommand
 
+from freehold.admission.checks import spec_errors
 from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
@@ -26,7 +27,6 @@ from freehold.cli.manifests import (
     error_messages,
     load_manifests,
     manifest_namespace,
-    spec_errors,
 )
 from freehold.cli.plan import postgres
 from freehold.cli.plan.output import PlanAction, PlanEntry, print_markdown, print_text

@@ -11,28 +11,22 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from freehold.admission import validate_postgres
-from freehold.admission.validate_postgres import PARENT_CHECKS
-from freehold.api.model import Model
+from freehold.admission.checks_postgres import format_parent_missing, parent_of
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
-from freehold.catalog import conflicts
-from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
-from freehold.claims.acquire import Acquired, ClaimConflict, acquire
-from freehold.claims.model import OwnershipProof, new_claim
+from freehold.claims.model import OwnershipProof
 from freehold.claims.store import ClaimStore
-from freehold.cli.manifests import error_messages, manifest_namespace
+from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.cli.plan.snowflake import apply_manifest, overlay_manifests, resource_holder
-from freehold.custom_kind import CustomKind
+from freehold.cli.plan.snowflake import check_admission, overlay_manifests
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import parameters
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
-from freehold.postgres.api.cluster import PostgresClusterSpec
+from freehold.postgres.api.cluster import PostgresClusterSpec, cluster_identity
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ClusterNames, DatabaseNames
 from freehold.postgres.api.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec, referenced_cluster
@@ -74,98 +68,41 @@ async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]
     return [entry for key in keys for entry in await planner.plan_resource(resources[key])]
 
 
-class _PlanDenied(Exception):
-    """The resource would be denied or would not be reconciled."""
-
-
 class _PostgresPlanner:
     """Plans PostgreSQL resources."""
 
     def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
-        self._store = ClaimStore(kube, resolve_holder)
         self._live = live_getter(kube)
         self._get = overlay_manifests(self._live, resources)
+        self._store = ClaimStore(kube, resolve_holder, get=self._get)
         self._stored = stored
 
     async def plan_resource(self, resource: Object) -> list[PlanEntry]:
         """Return the plan entries for one resource."""
-        kind, notes = CUSTOM_KINDS[resource.kind], list[str]()
+        notes: list[str] = []
+        if entry := await check_admission(self._store, resource, self._stored.get(resource.key), notes):
+            return [entry]
         try:
-            spec = resource.parsed(kind.resource.spec)
-            if getattr(spec, "paused", False):
-                return [PlanEntry(resource.key, "", PlanAction.NONE, reason="it is paused: nothing is changed")]
-            parent = await self._get_parent(kind, resource, spec)
-            notes += self._check_admission(kind, resource, spec, parent)
-            evidence = await self._check_claims(kind, resource, spec)
-            match spec:
-                case PostgresClusterSpec() if parent is not None:
-                    effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
-                    planned = [each async for each in self._plan_cluster(resource, effective, evidence)]
-                case PostgresDatabaseSpec():
-                    planned = [each async for each in self._plan_databases(resource, spec)]
-                case _:
-                    planned = [
-                        PlanEntry(resource.key, "", PlanAction.NONE, reason="nothing is made for a class itself")
-                    ]
+            first, *others = await self._plan_children(resource)
         except ValidationError as error:
             return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason="; ".join(error_messages(error)))]
-        except _PlanDenied as error:
-            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
-        first, *others = planned
         return [_with_notes(first, notes), *others]
 
-    async def _get_parent(self, kind: CustomKind, resource: Object, spec: Model) -> Object | None:
-        """Return the parent resource, or None if the kind has no parent.
-
-        Raises:
-            _PlanDenied: The parent does not exist.
-        """
-        if (parent_check := PARENT_CHECKS.get(kind.name)) is None:
-            return None
-        reference = parent_check.reference(spec, resource.namespace)
-        parent = await self._get(parent_check.path, reference.namespace, reference.name)
-        if parent is None:
-            raise _PlanDenied(validate_postgres.format_parent_missing(reference))
-        return parent
-
-    def _check_admission(
-        self, kind: CustomKind, resource: Object, spec: Model, parent: Object | None
-    ) -> tuple[str, ...]:
-        """Run the admission checks and return their warnings.
-
-        Raises:
-            _PlanDenied: Admission would deny the resource.
-        """
-        if errors := kind.validate(spec):
-            raise _PlanDenied("; ".join(errors))
-        if parent is None:
-            return ()
-        parent_check = PARENT_CHECKS[kind.name]
-        errors = parent_check.validate(spec, resource.key, parent)
-        if (before := self._stored.get(resource.key)) is not None:
-            errors += parent_check.validate_update(before.parsed(kind.resource.spec), spec, resource.key, parent)
-        if errors:
-            raise _PlanDenied("; ".join(errors))
-        return parent_check.warnings(spec, resource.key, parent)
-
-    async def _check_claims(self, kind: CustomKind, resource: Object, spec: Model) -> OwnershipProof | None:
-        """Acquire the claims as a dry run. Return the proof of ownership of the first claim, if any.
-
-        Raises:
-            _PlanDenied: Another resource holds a claim.
-        """
-        account = await resolve_account(kind, spec, resource.namespace, self._live)
-        if isinstance(account, Unresolved):
-            # A cluster that does not exist yet has no claims.
-            return None
-        requester, evidence = resource_holder(resource), list[OwnershipProof | None]()
-        for identity in kind.claims(spec, resource.key, account.key):
-            outcome = await acquire(self._store, new_claim(identity, account.name, requester), dry_run=True)
-            if isinstance(outcome, ClaimConflict):
-                raise _PlanDenied(conflicts.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
-            evidence.append(outcome.claim.spec.evidence if isinstance(outcome, Acquired) else None)
-        return evidence[0] if evidence else None
+    async def _plan_children(self, resource: Object) -> list[PlanEntry]:
+        spec = resource.parsed(CUSTOM_KINDS[resource.kind].resource.spec)
+        if not isinstance(spec, PostgresClusterSpec | PostgresDatabaseSpec):
+            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="nothing is made for a class itself")]
+        if spec.paused:
+            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="it is paused: nothing is changed")]
+        path, reference = parent_of(spec, resource.namespace)
+        if (parent := await self._get(path, reference.namespace, reference.name)) is None:
+            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=format_parent_missing(reference))]
+        if isinstance(spec, PostgresDatabaseSpec):
+            return [each async for each in self._plan_databases(resource, spec)]
+        effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
+        claim = await self._store.read(cluster_identity(resource.namespace, resource.name).hash)
+        return [each async for each in self._plan_cluster(resource, effective, claim.spec.evidence if claim else None)]
 
     async def _plan_cluster(
         self, resource: Object, effective: EffectiveSpec, evidence: OwnershipProof | None

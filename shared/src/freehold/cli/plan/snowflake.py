@@ -11,7 +11,6 @@ from collections import Counter
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from graphlib import CycleError, TopologicalSorter
-from typing import Any
 
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
@@ -26,9 +25,7 @@ from freehold.claims.acquire import TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
-from freehold.cli import explanation
-from freehold.cli.explanation import CheckResult, explain_with_stored
-from freehold.cli.manifests import manifest_namespace
+from freehold.cli.explanation import CheckResult, explain_change
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
@@ -115,19 +112,27 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
     return get_overlaid
 
 
-def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object:
-    """Return the resource as it would be after applying the manifest. Existing annotations are preserved."""
-    key = {"name": manifest["metadata"]["name"], "namespace": manifest_namespace(manifest)}
-    stored_metadata = stored.metadata if stored else {}
-    annotations = {**(stored_metadata.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
-    metadata = {**stored_metadata, **manifest["metadata"], **key, "annotations": annotations}
-    return Object({**manifest, "metadata": metadata, "status": stored.status if stored else {}})
-
-
 def resource_holder(resource: Object) -> Holder:
     """Return the claim holder that represents a resource."""
     group = DECLARED_KINDS[resource.kind].resource.path.group
     return Holder(group=group, kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+
+
+async def check_admission(
+    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
+) -> PlanEntry | None:
+    """Run the admission checks and append their warnings to `notes`.
+
+    Returns:
+        The only entry of a resource that would be denied or not reconciled. None if its objects can be planned.
+    """
+    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored)
+    notes += [each.why for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls]
+    denials = [each.why for each in rows if each.verdict is CheckResult.REFUSED]
+    if not (reasons := denials or [each.why for each in rows if each.stalls]):
+        return None
+    action = PlanAction.REFUSE if denials else PlanAction.NONE
+    return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))
 
 
 MAX_CONCURRENT_RESOURCES = 8
@@ -199,7 +204,7 @@ class SnowflakePlanner:
             spec = kind.spec.model_validate(resource.spec)
             resolved = await self._resolve(kind, resource.namespace, spec)
             login = await self.logins.resolve(resolved.provider, spec.use_role)
-            held = await explanation.list_held_claims(ClaimStore(self.kube, resolve_holder), resource_holder(resource))
+            held = await ClaimStore(self.kube, resolve_holder).list_by_holder(resource_holder(resource))
             return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
         except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
             return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
@@ -232,7 +237,10 @@ class SnowflakePlanner:
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         """Yield the entries of a resource, appending warnings to `notes`."""
         key, kind = resource.key, KINDS[resource.kind]
-        await self._check_admission(resource, notes)
+        stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
+        if entry := await check_admission(ClaimStore(self.kube, resolve_holder, get=self.get), resource, stored, notes):
+            yield entry
+            return
         spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
         resolved = await resolve(kind, key.namespace, spec, self.get)
         if not isinstance(resolved, Resolved) or resolved.identities is None:
@@ -289,7 +297,7 @@ class SnowflakePlanner:
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
         if not spec.management_policies.observe_only:
-            held = await explanation.list_held_claims(ClaimStore(self.kube, resolve_holder), resource_holder(resource))
+            held = await ClaimStore(self.kube, resolve_holder).list_by_holder(resource_holder(resource))
             stale = find_stale_claims(held, identities).bound
             async for entry in self._plan_removals(resource, spec, resolved, login, stale):
                 yield entry
@@ -322,20 +330,6 @@ class SnowflakePlanner:
         self.drops[config.key] += 1
         blocker = check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
         return replace(entry, notes=(*entry.notes, f"it waits: {blocker.message}")) if blocker else entry
-
-    async def _check_admission(self, resource: Object, notes: list[str]) -> None:
-        """Run the admission checks, appending warnings to `notes`. Raise ResourceDenied if a check fails."""
-        kind = KINDS[resource.kind]
-        request = explanation.ExplainRequest(
-            kind, resource.namespace, resource.name, resource.spec, resource.annotations
-        )
-        stored = await live_getter(self.kube)(kind.resource.path, resource.namespace, resource.name)
-        findings = (
-            await explain_with_stored(ClaimStore(self.kube, resolve_holder, get=self.get), request, stored)
-        ).findings
-        notes += [each.why for each in findings if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN)]
-        if denials := [each.why for each in findings if each.verdict is CheckResult.REFUSED]:
-            raise ResourceDenied("; ".join(denials))
 
     def _unapplied_provider_hint(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
         """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""

@@ -1,0 +1,159 @@
+"""Admission checks for all kinds and for the Snowflake kinds. `validate` lists them in order."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
+from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.base.identifiers import InvalidName
+from freehold.catalog import registry
+from freehold.catalog.registry import DeclaredKind
+from freehold.catalog.resolve import (
+    Provider,
+    Resolved,
+    Unresolved,
+    cross_schema_reference,
+    resolve_provider,
+)
+from freehold.custom_kind import CustomKind
+from freehold.kube.client import ResourceGetter
+from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.objects import NAMESPACES
+from freehold.snowflake.kinds.registry import unsupported_fields
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.planner import allowlists, diff, hashes, validation
+from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
+from freehold.snowflake.planner.statements import check_create
+
+
+def kind_enabled(subject: Subject[Any, Any]) -> Iterator[Finding]:
+    """Deny a resource of a disabled kind."""
+    if subject.kind.name in subject.policy.disabled_kinds:
+        yield error(Cause.DISABLED, registry.disabled_kind_message(subject.kind.name))
+
+
+def spec_errors(kind: DeclaredKind, spec: Any) -> tuple[str, ...]:
+    """Return the errors in a spec that its schema cannot detect, one message each."""
+    if isinstance(kind, CustomKind):
+        return kind.validate(spec)
+    unsupported = (f"spec.{name}: {reason}" for name, reason in unsupported_fields(spec))
+    return (*unsupported, *validation.validate_spec(kind, spec))
+
+
+def spec_valid(subject: Subject[Any, Any]) -> Iterator[Finding]:
+    """Deny a spec that breaks the rules of its kind or sets unsupported fields."""
+    if errors := spec_errors(subject.kind, subject.spec):
+        yield error(Cause.INVALID, *errors, tolerable=True)
+
+
+def references_enabled(subject: SnowflakeSubject) -> Iterator[Finding]:
+    """Deny references to disabled kinds."""
+    disabled = subject.policy.disabled_kinds
+    references = find_references(subject.spec, subject.namespace) if disabled else ()
+    for target in sorted({(each.kind, each.namespace, each.name) for each in references if each.kind in disabled}):
+        yield error(Cause.DISABLED, registry.disabled_reference_message(*target), tolerable=True)
+
+
+def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
+    """Return True if both specs are valid. An invalid spec may be impossible to compare."""
+    return not (validation.validate_spec(old.kind, old.spec) or validation.validate_spec(new.kind, new.spec))
+
+
+def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
+    """Deny a change of argument types, which identifies another object."""
+    if _comparable(new, old) and (message := validation.signature_change(new.kind, old.spec, new.spec)):
+        yield error(Cause.IDENTITY_CHANGED, message)
+
+
+def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
+    """Deny changes that recreate the object, unless the force-new annotation confirms them."""
+    if not (_comparable(new, old) and (changes := validation.recreate_errors(new.kind, old.spec, new.spec))):
+        return
+    spec_hash = hashes.spec_hash(new.kind, new.spec)
+    if validation.force_new_confirmed(new.resource.annotations, spec_hash):
+        for each in changes:
+            yield warning(f"{each}: the object is dropped and created again, as {FORCE_NEW_ANNOTATION} orders")
+    else:
+        yield error(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(changes, spec_hash))
+
+
+def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
+    """Deny new values that cannot be written in SQL."""
+    try:
+        check_create(subject.kind, subject.spec, subject.old.spec if subject.old else None)
+    except InvalidName as invalid:
+        yield error(Cause.INVALID, str(invalid))
+
+
+def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
+    """Warn about changes that have no effect on an existing object."""
+    # If the controller rejected the old spec, the object does not match it.
+    if all(each.type != STALLED for each in get_conditions(old.resource)) and _comparable(new, old):
+        yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec))
+
+
+def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:
+    """Warn about settings that are valid but probably wrong."""
+    kind, spec = subject.kind, subject.spec
+    yield from map(warning, kind.warnings(spec) if isinstance(kind, CustomKind) else diff.spec_warnings(kind, spec))
+
+
+async def names_valid(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Deny a resource whose own name or parent's name is invalid in Snowflake."""
+    if isinstance(resolution := await subject.resolve(), InvalidIdentity):
+        yield error(Cause.INVALID, resolution.message, tolerable=True)
+
+
+async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
+    """Deny a resource that the allowlists of its ProviderConfig or the installation exclude."""
+    kind, spec, namespace, tolerable = subject.kind, subject.spec, subject.namespace, True
+    if isinstance(kind, CustomKind):
+        provider = await resolve_provider(namespace, spec, subject.get)
+        request = AccessRequest(kind, namespace, {}, kind.names(spec), spec.use_role)
+        if old := subject.old:
+            tolerable = (kind.names(old.spec), old.spec.use_role) == (request.names, request.role)
+    else:
+        resolution = await subject.resolve()
+        if isinstance(resolution, InvalidIdentity):
+            return
+        provider = resolution.provider if isinstance(resolution, Resolved) else resolution.provider or resolution
+        names = resolution.names if isinstance(resolution, Resolved) else ()
+        request = AccessRequest.from_spec(kind, namespace, {}, spec, names)
+    if isinstance(provider, Unresolved):
+        # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
+        foreign = provider.ref.namespace != namespace
+        redacted = f"{provider.ref} doesn't exist yet, or can't be read" if foreign else ""
+        yield missing_dependency(str(provider), redacted=redacted)
+    elif denial := await access_denial(provider, request, subject.get, subject.policy):
+        yield error(denial.reason, denial.message, tolerable=tolerable)
+    else:
+        yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows it",))
+
+
+async def access_denial(
+    provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
+) -> AccessDenial | None:
+    """Return the first allowlist violation, or None. Namespace labels are read only if the ProviderConfig uses them."""
+    if provider.spec.allowed_namespace_selector and (namespace := await get(NAMESPACES, "", request.namespace)):
+        request = replace(request, labels=namespace.labels)
+    key = (provider.namespace, provider.name)
+    return allowlists.check_access(provider.spec, key, request, allowed_privileged_roles=policy.privileged_roles)
+
+
+async def parents_exist(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Leave a resource undecided while a resource that determines its name is missing or unreadable."""
+    if isinstance(resolution := await subject.resolve(), Unresolved):
+        yield missing_dependency(str(resolution))
+
+
+async def references_in_schema(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Deny a reference to another schema where Snowflake requires the object's own."""
+    # Invalid names and unreadable specs are reported by other checks.
+    with suppress(ValueError):
+        if message := await cross_schema_reference(subject.kind, subject.namespace, subject.spec, subject.get):
+            yield error(Cause.INVALID, message, tolerable=True)

@@ -1,0 +1,43 @@
+"""Admission checks for the custom kinds and ProviderConfigs. `validate` lists them in order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from freehold.admission.result import Cause, Finding, error, warning
+from freehold.admission.subject import CustomSubject
+from freehold.api.resource import Domain
+from freehold.custom_kind import CustomKind
+from freehold.snowflake.planner import allowlists
+from freehold.snowflake.provider import config, login_policy
+
+PROVIDER_KIND = CustomKind(resource=config.PROVIDER_CONFIG, domain=Domain.ACCOUNT)
+"""ProviderConfig as a kind to check. It claims nothing."""
+
+
+def scripts_allowed(subject: CustomSubject) -> Iterator[Finding]:
+    """Deny SQL that the installation does not allow."""
+    kind, spec = subject.kind, subject.spec
+    # The policy can only be checked on a valid spec, and an update may keep the errors of an invalid one.
+    if not kind.validate(spec) and (denials := kind.denials(spec, subject.policy.scripts)):
+        yield error(Cause.INVALID, *denials, tolerable=True)
+
+
+def update_allowed(new: CustomSubject, old: CustomSubject) -> Iterator[Finding]:
+    """Deny an update that the kind forbids."""
+    if denial := new.kind.validate_update(old.resource, new.resource):
+        yield error(Cause.IMMUTABLE_FIELD, denial)
+
+
+def login_allowed(subject: CustomSubject) -> Iterator[Finding]:
+    """Deny a ProviderConfig whose host or identity the installation does not allow."""
+    policy = subject.policy.login
+    if policy and (violation := login_policy.check_login(policy, subject.namespace, subject.spec)):
+        yield error(Cause(violation.reason), violation.message, tolerable=True)
+
+
+def provider_warnings(subject: CustomSubject) -> Iterator[Finding]:
+    """Warn about a ProviderConfig that allows too much or has a malformed confirmation."""
+    yield from map(warning, allowlists.provider_warnings(subject.spec))
+    if message := config.confirmation_error(subject.resource.annotations):
+        yield warning(message)

@@ -1,0 +1,123 @@
+"""Admission checks of a PostgreSQL resource against its parent: a cluster's class, or a database's cluster."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+
+from pydantic import ValidationError
+
+from freehold.admission.result import Cause, Finding, error, missing_dependency, warning
+from freehold.admission.subject import CustomSubject
+from freehold.api.common import ResourceRef
+from freehold.api.model import format_validation_error
+from freehold.api.resource import ResourceType
+from freehold.kube.objects import Object
+from freehold.postgres.api import effective
+from freehold.postgres.api.cluster import PostgresClusterSpec, extension_denial, namespace_denial
+from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.postgres.api.database import PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
+
+
+def parent_of(spec: PostgresClusterSpec | PostgresDatabaseSpec, namespace: str) -> tuple[ResourceType, ResourceRef]:
+    """Return the type of a resource's parent and the reference to it."""
+    if isinstance(spec, PostgresClusterSpec):
+        return CLUSTER_CLASSES, ResourceRef(CLUSTER_CLASSES.kind, "", spec.class_, "class")
+    return CLUSTERS, referenced_cluster(spec, namespace)
+
+
+async def _read_parent(subject: CustomSubject) -> Object | None:
+    return await subject.read(*parent_of(subject.spec, subject.namespace))
+
+
+async def _merge(subject: CustomSubject, spec: PostgresClusterSpec) -> EffectiveSpec | None:
+    """Merge `spec` with the subject's class. Return None if the class is missing or unreadable."""
+    class_ = await _read_parent(subject)
+    try:
+        return merge_with_class(class_.parsed(PostgresClusterClassSpec), spec) if class_ else None
+    except ValidationError:
+        return None
+
+
+async def class_exists(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny a new cluster whose class does not exist, and leave a stored one undecided. A database may wait."""
+    path, reference = parent_of(subject.spec, subject.namespace)
+    if await subject.read(path, reference) is not None:
+        return
+    if subject.creating:
+        yield error(Cause.INVALID, format_parent_missing(reference))
+    else:
+        yield missing_dependency(f"{reference} doesn't exist")
+
+
+def format_parent_missing(reference: ResourceRef) -> str:
+    """Format the denial for a resource whose parent does not exist."""
+    return f"spec.{reference.field}: there is no {reference.display_name}: apply that first, or name another one"
+
+
+async def parent_usable(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny a new resource whose parent is being deleted, and leave any undecided whose parent is unreadable."""
+    spec = subject.spec
+    path, reference = parent_of(spec, subject.namespace)
+    if (parent := await subject.read(path, reference)) is None:
+        return
+    if subject.creating and parent.deleting:
+        remedy = "name another one, or wait until it is gone"
+        yield error(Cause.INVALID, f"spec.{reference.field}: {reference.display_name} is being deleted: {remedy}")
+    try:
+        if isinstance(spec, PostgresClusterSpec):
+            merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
+        else:
+            parent.parsed(PostgresClusterSpec)
+    except ValidationError as invalid:
+        problem = f"has a spec that this release can't read: {format_validation_error(invalid)}"
+        yield missing_dependency(f"{reference} {problem}")
+
+
+async def cluster_fits_class(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny a cluster whose settings are invalid once merged with its class."""
+    merged = await _merge(subject, subject.spec)
+    if merged and (errors := effective.effective_errors(merged, subject.resource.name)):
+        yield error(Cause.INVALID, *errors, tolerable=True)
+
+
+async def cluster_update_allowed(new: CustomSubject, old: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny changes that a running cluster cannot make, such as shrinking its volumes."""
+    before, after = await _merge(new, old.spec), await _merge(new, new.spec)
+    if before and after and (errors := effective.update_errors(before, after)):
+        yield error(Cause.IMMUTABLE_FIELD, *errors)
+
+
+async def cluster_warnings(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Warn about merged settings that are valid but probably wrong."""
+    merged = await _merge(subject, subject.spec)
+    for each in effective.effective_warnings(merged) if merged else ():
+        yield warning(each)
+
+
+async def namespace_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny a database from a namespace that its cluster does not allow."""
+    cluster = await _read_parent(subject)
+    if cluster and (denial := namespace_denial(cluster.parsed(PostgresClusterSpec), cluster.key, subject.namespace)):
+        yield error(Cause.INVALID, denial, tolerable=not _adds_claims(subject))
+
+
+async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny extensions that the cluster does not allow."""
+    if (cluster := await _read_parent(subject)) is None:
+        return
+    spec = cluster.parsed(PostgresClusterSpec)
+    # The allowed extensions must not be revealed to a namespace that the cluster rejects.
+    if namespace_denial(spec, cluster.key, subject.namespace):
+        return
+    denials = (extension_denial(spec, cluster.key, each.extensions) for each in subject.spec.databases)
+    if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
+        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject))
+
+
+def _adds_claims(subject: CustomSubject) -> bool:
+    """Return True if the subject claims more names than before. A resource that its cluster rejects must not."""
+    kind, key = subject.kind, subject.key
+    before = kind.claims(subject.old.spec, key, "") if subject.old else ()
+    return any(each not in before for each in kind.claims(subject.spec, key, ""))

@@ -1,0 +1,116 @@
+"""The last admission checks, which acquire the claims. etcd picks the owner, and a later requester gets a conflict."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Collection
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency
+from freehold.admission.subject import CustomSubject, SnowflakeSubject, Subject
+from freehold.base.identity import Identity
+from freehold.catalog.conflicts import conflict_message, holder_unknown_message, transfer_pending_message
+from freehold.catalog.resolve import Resolved, Unresolved, resolve_account
+from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
+from freehold.claims.model import Account, new_claim
+from freehold.claims.store import ClaimStore
+from freehold.custom_kind import CustomKind
+
+
+@dataclass(frozen=True, slots=True)
+class Claims:
+    """Access to the claims. A dry run performs the same reads, but writes nothing."""
+
+    store: ClaimStore
+    dry_run: bool
+
+
+async def claimed_identities(subject: SnowflakeSubject) -> frozenset[Identity]:
+    """Return the identities that a resource claims. They are empty until its names and account are known."""
+    resolution = await subject.resolve()
+    if not isinstance(resolution, Resolved) or subject.spec.management_policies.observe_only:
+        return frozenset()
+    return frozenset(resolution.identities or ())
+
+
+async def account_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims: Claims) -> AsyncIterator[Finding]:
+    """Deny a move to another account that would leave an owned object behind."""
+    before, after = await claimed_identities(old), await new.resolve()
+    if not before or not isinstance(after, Resolved) or new.spec.management_policies.observe_only:
+        return
+    if (account := after.provider.account) is None or min(before).account == account.key:
+        return
+    # The claims of a resource are acquired together, so checking one is enough.
+    held = await claims.store.read(min(before).hash)
+    if held and held.spec.holder.is_same(new.holder) and held.spec.may_own_object:
+        identity = held.spec.identity
+        yield error(
+            Cause.IDENTITY_CHANGED,
+            f"{held.spec.holder} owns {identity.fqn} in account {identity.account.name} ({identity.account.key}), and "
+            f"providerRef would lead to account {account.name} ({account.key}): leave it as it is, or delete the "
+            "resource and apply it again",
+        )
+
+
+async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIterator[Finding]:
+    """Acquire the claims for all identities that the subject adds, or for none of them."""
+    added = await (_added_by_custom_kind if isinstance(subject.kind, CustomKind) else _added_by_snowflake_kind)(subject)
+    if isinstance(added, Finding):
+        yield added
+    elif added:
+        account, identities = added
+        requested = [new_claim(each, account.name, subject.holder) for each in identities]
+        outcome = await acquire_all(claims.store, requested, dry_run=claims.dry_run)
+        for each in outcome if isinstance(outcome, tuple) else (outcome,):
+            yield _claim_finding(subject, each)
+
+
+_Added = tuple[Account, Collection[Identity]] | Finding | None
+"""The identities to claim and their account, or the reason that there are none."""
+
+
+async def _added_by_snowflake_kind(subject: SnowflakeSubject) -> _Added:
+    if not isinstance(resolution := await subject.resolve(), Resolved):
+        # A name that was already invalid identifies no object.
+        return None
+    if subject.spec.management_policies.observe_only:
+        return Finding(Severity.OK, ("it only observes, so it claims nothing",))
+    provider = resolution.provider
+    if provider.account is None:
+        name = f"{provider.namespace}/{provider.name}"
+        return missing_dependency(f"ProviderConfig {name} has not logged in to its account yet")
+    before = await claimed_identities(subject.old) if subject.old else frozenset()
+    return provider.account, await claimed_identities(subject) - before
+
+
+async def _added_by_custom_kind(subject: CustomSubject) -> _Added:
+    kind, old = subject.kind, subject.old
+    if old and _claim_inputs(old) == _claim_inputs(subject):
+        return None
+    account = await resolve_account(kind, subject.spec, subject.namespace, subject.get)
+    if isinstance(account, Unresolved):
+        return missing_dependency(str(account))
+    before = kind.claims(old.spec, subject.key, account.key) if old else ()
+    return account, [each for each in kind.claims(subject.spec, subject.key, account.key) if each not in before]
+
+
+def _claim_inputs(subject: CustomSubject) -> object:
+    """Return the account reference and claims of a spec, comparable without resolving the account."""
+    kind = subject.kind
+    account_ref = kind.account.get_ref(subject.spec, subject.namespace) if kind.account else None
+    return account_ref, kind.claims(subject.spec, subject.key, "")
+
+
+def _claim_finding(
+    subject: Subject[Any, Any], outcome: Acquired | TransferPending | ClaimConflict | HolderUnknown
+) -> Finding:
+    about = (outcome.claim, subject.holder, subject.policy.conflict_detail)
+    match outcome:
+        case Acquired():
+            return Finding(Severity.OK, (), claim=outcome)
+        case TransferPending():
+            return Finding(Severity.WARNING, (transfer_pending_message(*about),), claim=outcome)
+        case ClaimConflict():
+            return Finding(Severity.DENIED, (conflict_message(*about),), Cause.CONFLICT, claim=outcome)
+        case HolderUnknown():
+            return Finding(Severity.UNDECIDED, (holder_unknown_message(*about),), Cause.CONFLICT, claim=outcome)

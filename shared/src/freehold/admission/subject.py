@@ -1,0 +1,148 @@
+"""Input of the admission checks: a resource, its previous version and the installation's policy."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from typing import Any, Generic, Self, TypeVar
+
+from pydantic import ValidationError
+
+from freehold.api.common import ResourceRef
+from freehold.api.model import Model
+from freehold.api.resource import ResourceType
+from freehold.base.identifiers import InvalidName
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.registry import DeclaredKind
+from freehold.catalog.resolve import Resolved, Unresolved, resolve
+from freehold.claims.model import Holder
+from freehold.custom_kind import CustomKind
+from freehold.kube.client import ResourceGetter
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.sql.script import ScriptPolicy
+
+K = TypeVar("K", bound=DeclaredKind)
+S = TypeVar("S", bound=Model)
+
+
+@dataclass(frozen=True, slots=True)
+class Policy:
+    """Settings of the installation that the checks enforce.
+
+    Attributes:
+        login: Restricts the hosts and identities of ProviderConfigs. None if the caller does not know it.
+        privileged_roles: Privileged roles that resources may use.
+        scripts: Restricts the SQL in SQLStatements.
+        conflict_detail: How much a conflict message reveals about the owner.
+    """
+
+    login: LoginPolicy | None = None
+    privileged_roles: frozenset[str] = frozenset()
+    scripts: ScriptPolicy = field(default_factory=ScriptPolicy)
+    disabled_kinds: frozenset[str] = frozenset()
+    conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE
+
+
+@dataclass(frozen=True, slots=True)
+class InvalidIdentity:
+    """The spec gives its object a name that is not valid in Snowflake."""
+
+    message: str
+
+
+Resolution = Resolved | Unresolved | InvalidIdentity
+
+
+async def _no_reads(path: ResourceType, _namespace: str, _name: str) -> Object | None:
+    raise RuntimeError(f"a check reads a {path.kind}, but the subject has no getter")
+
+
+@dataclass(slots=True)
+class Subject(Generic[K, S]):
+    """A resource to check. It remembers its reads, so that all checks share them.
+
+    Attributes:
+        get: Reads other resources. The spec checks do not need it.
+        cached_get: Replaces `get` for the ProviderConfig and the parents of a Snowflake kind. It may be stale.
+        old: The stored version, if this is an update.
+        creating: True if the resource is not stored yet, or if its stored spec is unreadable.
+        parents: Resources that the caller or a check has already read. None marks a missing one.
+    """
+
+    kind: K
+    resource: Object
+    spec: S
+    get: ResourceGetter = _no_reads
+    policy: Policy = field(default_factory=Policy)
+    cached_get: ResourceGetter | None = None
+    old: Subject[K, S] | None = None
+    creating: bool = False
+    parents: dict[Key, Object | None] = field(default_factory=dict)
+    _resolution: Resolution | None = field(default=None, init=False)
+
+    def replacing(self, stored: Object | None) -> Self:
+        """Return the subject of a request that replaces `stored`, or that creates the resource if it is None."""
+        # An unreadable spec must remain fixable, so it counts as no previous version.
+        with suppress(ValidationError):
+            if stored is not None:
+                return replace(self, old=replace(self, resource=stored, spec=stored.parsed(type(self.spec))))
+        return replace(self, creating=True)
+
+    @property
+    def namespace(self) -> str:
+        return self.resource.namespace
+
+    @property
+    def key(self) -> Key:
+        return Key(self.kind.name, self.namespace, self.resource.name)
+
+    @property
+    def holder(self) -> Holder:
+        """The resource as a claim holder."""
+        return Holder.of(self.kind.resource.path, self.resource)
+
+    async def read(self, path: ResourceType, reference: ResourceRef) -> Object | None:
+        """Return a referenced resource, or None if it does not exist."""
+        key = Key(path.kind, reference.namespace, reference.name)
+        if key not in self.parents:
+            self.parents[key] = await self.get(path, reference.namespace, reference.name)
+        return self.parents[key]
+
+    async def resolve(self: SnowflakeSubject) -> Resolution:
+        """Resolve a resource of a Snowflake kind to its ProviderConfig and the objects that it manages."""
+        if self._resolution is None:
+            try:
+                self._resolution = await resolve(self.kind, self.namespace, self.spec, self.cached_get or self.get)
+            except InvalidName as error:
+                self._resolution = InvalidIdentity(str(error))
+        return self._resolution
+
+    async def refreshed(self: Subject[Any, Any]) -> Subject[Any, Any] | None:
+        """Return a copy that does not use `cached_get`, or None if the cache did not affect the checks."""
+        live = replace(self, cached_get=None, old=self.old and replace(self.old, cached_get=None))
+        stale = await self.resolves_unlike(live) or (self.old and live.old and await self.old.resolves_unlike(live.old))
+        return live if stale else None
+
+    async def resolves_unlike(self, other: Subject[Any, Any]) -> bool:
+        """Return True if this subject has been resolved, and `other` resolves differently."""
+        return self._resolution is not None and self._resolution != await other.resolve()
+
+
+SnowflakeSubject = Subject[Kind, SnowflakeSpec]
+CustomSubject = Subject[CustomKind, Any]
+
+
+def needs_admission(new: Object, old: Object | None) -> bool:
+    """Return False if a request is admitted without checks, because its spec is unchanged or no longer matters."""
+    if new.deleting:
+        # The privileges of a new ProviderConfig would be used to drop the object.
+        return old is not None and new.spec.get("providerRef") != old.spec.get("providerRef")
+    return old is None or old.spec != new.spec
+
+
+def only_pauses(new: Object, old: Object | None) -> bool:
+    """Return True if an update only pauses the resource. It is always admitted, because it stops all statements."""
+    return old is not None and new.spec == {**old.spec, "paused": True}

@@ -1,0 +1,155 @@
+"""The ordered list of admission checks, and the functions that run it.
+
+The webhook, `freehold plan` and `freehold claims explain` run the whole list with `admit`. The reconcilers repeat the
+spec and reference checks, because the webhook may be disabled and other resources may have changed since. They acquire
+their claims themselves, after adding the finalizer.
+
+A check may rely on all checks before it. The first finding that blocks ends the run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Generic, TypeVar
+
+from freehold.admission import checks, claim
+from freehold.admission import checks_custom as custom
+from freehold.admission import checks_postgres as postgres
+from freehold.admission.result import Finding
+from freehold.admission.subject import Subject
+from freehold.claims.store import ClaimStore
+from freehold.custom_kind import CustomKind
+from freehold.postgres.api.cluster import PostgresClusterSpec
+from freehold.postgres.api.database import PostgresDatabaseSpec
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.provider.config import ProviderConfigSpec
+
+R = TypeVar("R")
+AnySubject = Subject[Any, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Check(Generic[R]):
+    """An entry in the list of checks.
+
+    Attributes:
+        run: Yields the findings for a subject.
+        applies_to: The check runs only if the subject's kind or spec is of this type.
+        update: The check runs only if there is an old version, which `run` takes as its second argument.
+        advisory: The check yields only warnings, so the reconcilers skip it.
+    """
+
+    run: Callable[..., R]
+    applies_to: type | tuple[type, ...] = object
+    update: bool = False
+    advisory: bool = False
+
+    @property
+    def name(self) -> str:
+        return self.run.__name__
+
+
+SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
+    Check(checks.kind_enabled),
+    Check(checks.spec_valid),
+    Check(custom.scripts_allowed, CustomKind),
+    Check(custom.login_allowed, ProviderConfigSpec),
+    Check(checks.references_enabled, Kind),
+    Check(checks.signature_unchanged, Kind, update=True),
+    Check(checks.recreation_confirmed, Kind, update=True),
+    Check(custom.update_allowed, CustomKind, update=True),
+    Check(checks.fields_renderable, Kind),
+    Check(checks.changes_effective, Kind, update=True, advisory=True),
+    Check(checks.spec_warnings, advisory=True),
+    Check(custom.provider_warnings, ProviderConfigSpec, advisory=True),
+)
+"""Checks that read nothing."""
+
+REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
+    Check(checks.names_valid, Kind),
+    Check(checks.provider_allows, SnowflakeSpec),
+    # After the allowlists, so that a forbidden reference does not reveal whether its target exists.
+    Check(checks.parents_exist, Kind),
+    Check(checks.references_in_schema, Kind),
+    Check(postgres.class_exists, PostgresClusterSpec),
+    Check(postgres.parent_usable, (PostgresClusterSpec, PostgresDatabaseSpec)),
+    Check(postgres.cluster_fits_class, PostgresClusterSpec),
+    Check(postgres.cluster_update_allowed, PostgresClusterSpec, update=True),
+    Check(postgres.cluster_warnings, PostgresClusterSpec, advisory=True),
+    Check(postgres.namespace_allowed, PostgresDatabaseSpec),
+    Check(postgres.extensions_allowed, PostgresDatabaseSpec),
+)
+"""Checks that read other resources."""
+
+CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
+    Check(claim.account_unchanged, Kind, update=True),
+    Check(claim.claims_acquired),
+)
+"""Checks that read and write claims. They also take a `claim.Claims`."""
+
+
+async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool) -> list[Finding]:
+    """Run all checks, the last of which acquires the claims. Only the last finding can block.
+
+    Args:
+        dry_run: Perform the same reads, but write nothing.
+
+    Raises:
+        ApiError: An API request failed.
+    """
+    findings = list(_check_spec(subject, advisory=True))
+    if not _blocker(findings):
+        findings += await _check_async(REFERENCE_CHECKS, subject, advisory=True)
+    if not _blocker(findings):
+        findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run), advisory=True)
+    return findings
+
+
+def spec_error(subject: AnySubject) -> Finding | None:
+    """Return the finding of the spec checks that blocks a reconcile, or None."""
+    return _blocker(list(_check_spec(subject, advisory=False)))
+
+
+async def reference_error(subject: AnySubject) -> Finding | None:
+    """Return the finding of the reference checks that blocks a reconcile, or None.
+
+    Raises:
+        ApiError: An API request failed.
+    """
+    return _blocker(await _check_async(REFERENCE_CHECKS, subject, advisory=False))
+
+
+def _blocker(findings: list[Finding]) -> Finding | None:
+    return findings[-1] if findings and findings[-1].blocks else None
+
+
+def _select(entries: Iterable[Check[R]], subject: AnySubject, *, advisory: bool) -> Iterator[Check[R]]:
+    for check in entries:
+        applies = isinstance(subject.kind, check.applies_to) or isinstance(subject.spec, check.applies_to)
+        if applies and (advisory or not check.advisory) and (subject.old or not check.update):
+            yield check
+
+
+def _check_spec(subject: AnySubject, *, advisory: bool) -> Iterator[Finding]:
+    for check in _select(SPEC_CHECKS, subject, advisory=advisory):
+        for found in check.run(subject, subject.old) if check.update else check.run(subject):
+            existed = found.tolerable and subject.old and found in check.run(subject.old)
+            yield (finding := replace(found.tolerated() if existed else found, check=check.name))
+            if finding.blocks:
+                return
+
+
+async def _check_async(
+    entries: Iterable[Check[AsyncIterator[Finding]]], subject: AnySubject, *arguments: object, advisory: bool
+) -> list[Finding]:
+    findings: list[Finding] = []
+    for check in _select(entries, subject, advisory=advisory):
+        versions = (subject, subject.old) if check.update else (subject,)
+        for found in [each async for each in check.run(*versions, *arguments)]:
+            existed = found.tolerable and subject.old and found in [each async for each in check.run(subject.old)]
+            findings.append(replace(found.tolerated() if existed else found, check=check.name))
+            if findings[-1].blocks:
+                return findings
+    return findings

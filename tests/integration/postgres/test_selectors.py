@@ -15,20 +15,21 @@ from freehold_devstack.cluster.controlplane import ControlPlane
 LISTENER = """
 import asyncio, sys
 from freehold.kube.objects import SECRETS, Object
-from freehold_controllers.postgres import routing, watching
-from freehold_controllers.reconciler.following import Following
+from freehold_controllers.common.dependencies import DependencyTracker
+from freehold_controllers.postgres import kopf_watches
+from freehold_controllers.postgres.watches import EventMapper
 
-class Router(routing.Router):
-    def wakes(self, path, found, *, gone):
-        print(*["gone"] * gone, path.kind, found.name, flush=True)
-        return super().wakes(path, found, gone=gone)
+class PrintingMapper(EventMapper):
+    def map_event(self, resource_type, obj, *, deleted):
+        print(*["gone"] * deleted, resource_type.kind, obj.name, flush=True)
+        return super().map_event(resource_type, obj, deleted=deleted)
 
 namespace, *known = sys.argv[1:]
-router, watching.PAGE = Router(Following()), 1
+mapper, kopf_watches.DEFAULT_PAGE_SIZE = PrintingMapper(DependencyTracker()), 1
 for name in known:
     secret = Object({"kind": "Secret", "metadata": {"namespace": namespace, "name": name}})
-    list(routing.Router.wakes(router, SECRETS, secret, gone=False))
-asyncio.run(watching.Watching(router, [namespace]).run(list))
+    list(EventMapper.map_event(mapper, SECRETS, secret, deleted=False))
+asyncio.run(kopf_watches.KopfWatcher(mapper, [namespace]).run(list))
 """
 """Script that prints watch events. It runs in a subprocess because kopf's thread outlives a test."""
 

@@ -2,6 +2,8 @@
 
 kopf exits on errors that it cannot handle and then cancels every task in its event loop, so it runs in its own thread
 and loop. After an exit it is restarted and relists everything. The work queue is unaffected.
+
+kopf has no public API that reports its watches, so they are observed through the HTTP session that it is given.
 """
 
 from __future__ import annotations
@@ -9,6 +11,7 @@ from __future__ import annotations
 import asyncio
 import itertools
 import logging
+import os
 import threading
 import time
 from collections.abc import Awaitable, Callable, Collection, Iterable
@@ -20,8 +23,6 @@ from typing import Any
 import aiohttp
 import kopf
 import orjson
-from kopf._cogs.structs.references import Insights  # No public API lists the watched types.
-from kopf._core.engines.peering import Identity
 from prometheus_client import Counter
 from yarl import URL
 
@@ -38,12 +39,15 @@ from freehold_controllers.runtime.watches import ReconcileRequest
 ListCallback = Callable[[ResourceType, str | None, Collection[Key]], None]
 """Receives the type, namespace (None for all) and object keys of each completed list."""
 
+RequestTimes = dict[ResourceType, float]
+"""Monotonic time of kopf's latest list or watch request for each type that it watches."""
+
 _UNAUTHORIZED_RETRY_SECONDS = 1.0
 """Delay before rereading credentials after a 401. kopf treats each session as new credentials and retries at once."""
 
 
 async def create_session(
-    on_list: ListCallback, namespaces: Collection[str], **kwargs: Any
+    on_list: ListCallback, namespaces: Collection[str], requests: RequestTimes, **kwargs: Any
 ) -> kopf.AiohttpSession | None:
     """Return a kopf session for the same cluster as `Transport.from_environment`, or None if none is configured.
 
@@ -52,6 +56,7 @@ async def create_session(
     Args:
         on_list: Called for each completed list, before kopf receives the last page.
         namespaces: Namespaces to watch. Empty means all.
+        requests: Updated with each request of the session.
         kwargs: Arguments that kopf passes to a login handler.
     """
     connection = (kopf.login_with_service_account if in_cluster() else kopf.login_with_kubeconfig)(**kwargs)
@@ -62,44 +67,53 @@ async def create_session(
         headers=connection.as_http_headers(),
         proxy=connection.proxy_url,
         trust_env=connection.trust_env,
-        middlewares=[_ListObserver(connection.server, namespaces, on_list)],
+        middlewares=[_RequestObserver(connection.server, namespaces, on_list, requests), _delay_unauthorized],
     )
     return kopf.AiohttpSession(server=connection.server, aiohttp_session=session)
 
 
-class _ListObserver:
-    """Middleware that reports the contents of each list and counts failed lists and watches.
+async def _delay_unauthorized(
+    request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
+) -> aiohttp.ClientResponse:
+    response = await send(request)
+    if response.status == HTTPStatus.UNAUTHORIZED:
+        await asyncio.sleep(_UNAUTHORIZED_RETRY_SECONDS)
+    return response
+
+
+class _RequestObserver:
+    """Middleware that records list and watch requests, counts their failures and reports the contents of each list.
 
     kopf has no cache. It reports neither a relist nor the objects that were deleted before it.
     """
 
-    def __init__(self, server: str, namespaces: Collection[str], on_list: ListCallback) -> None:
+    def __init__(self, server: str, namespaces: Collection[str], on_list: ListCallback, requests: RequestTimes) -> None:
         root = URL(server).path.rstrip("/")
         # None comes last so that it wins for cluster-scoped types, which have a single URL.
         scopes = ((resource_type, namespace) for resource_type in WATCHED_TYPES for namespace in (*namespaces, None))
         self._scopes = {root + build_url(*scope): scope for scope in scopes}
         self._on_list = on_list
+        self._requests = requests
         self._partial_lists: dict[str, set[Key]] = {}
 
     async def __call__(self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:
         url = request.url
+        if url.path not in self._scopes:
+            return await send(request)
+        resource_type, _ = self._scopes[url.path]
+        self._requests[resource_type] = time.monotonic()
         try:
             response = await send(request)
         except aiohttp.ClientError:
-            self._count_failure(url.path, 0)
+            WATCH_FAILURES.labels(resource_type.plural, 0).inc()
             raise
         if response.status not in (HTTPStatus.OK, HTTPStatus.GONE):
-            self._count_failure(url.path, response.status)
-        if response.status == HTTPStatus.UNAUTHORIZED:
-            await asyncio.sleep(_UNAUTHORIZED_RETRY_SECONDS)
-        elif response.ok and url.path in self._scopes and "watch" not in url.query:
+            WATCH_FAILURES.labels(resource_type.plural, response.status).inc()
+        if response.status == HTTPStatus.NOT_FOUND:
+            self._requests.pop(resource_type, None)
+        elif response.ok and "watch" not in url.query:
             self._record_page(url.path, url.query.get("continue"), orjson.loads(await response.read()))
         return response
-
-    def _count_failure(self, url: str, status: int) -> None:
-        if url in self._scopes:
-            resource_type, _ = self._scopes[url]
-            WATCH_FAILURES.labels(resource_type.plural, status).inc()
 
     def _record_page(self, url: str, token: str | None, page: dict[str, Any]) -> None:
         resource_type, namespace = self._scopes[url]
@@ -126,7 +140,10 @@ _STABLE_SECONDS = 60.0
 """Uptime after which kopf counts as stable and the restart backoff resets."""
 
 _LIVENESS_TIMEOUT_SECONDS = 600.0
-"""Liveness fails after this long without a stable, responsive kopf."""
+"""Liveness fails after this long without a stable, responsive kopf, or without a request for a watched type."""
+
+_WATCH_TIMEOUT_SECONDS = 120
+"""Time after which the API server ends a watch. A healthy watch therefore sends a request at least this often."""
 
 _log = logging.getLogger(__name__)
 
@@ -149,14 +166,19 @@ class KopfWatcher:
         self._crd_changed = asyncio.Event()
         self._unready_until = 0.0
         self._last_heartbeat: float | None = None
+        self._requests: RequestTimes = {}
 
     def liveness_error(self) -> str | None:
-        """Return a message if kopf keeps exiting or its thread is stuck, otherwise None.
+        """Return a message if kopf keeps exiting, or its thread or one of its watches is stuck, otherwise None.
 
-        An unreachable API server does not count, because kopf waits for it.
+        An unreachable API server does not count, because kopf keeps retrying.
         """
-        dead = self._last_heartbeat is not None and time.monotonic() - self._last_heartbeat > _LIVENESS_TIMEOUT_SECONDS
-        return f"kopf hasn't kept running for {_LIVENESS_TIMEOUT_SECONDS:.0f} s" if dead else None
+        deadline = time.monotonic() - _LIVENESS_TIMEOUT_SECONDS
+        if self._last_heartbeat is not None and self._last_heartbeat < deadline:
+            return f"kopf hasn't kept running for {_LIVENESS_TIMEOUT_SECONDS:.0f} s"
+        # Copy, because kopf's thread writes to the dictionary.
+        hanging = sorted(each.plural for each, requested in self._requests.copy().items() if requested < deadline)
+        return f"hanging watches: {', '.join(hanging)}" if hanging else None
 
     def readiness_error(self) -> str | None:
         """Return a message if kopf failed recently and events may be missed, otherwise None."""
@@ -168,7 +190,11 @@ class KopfWatcher:
         kopf runs discovery when a CRD changes, possibly before the API server lists the type. It must then be
         restarted.
         """
-        (self._served.add if served else self._served.discard)(resource_type)
+        if served:
+            self._served.add(resource_type)
+        else:
+            self._served.discard(resource_type)
+            self._requests.pop(resource_type, None)
         self._crd_changed.set()
 
     async def run(self, enqueue: Callable[[Iterable[ReconcileRequest]], None]) -> None:
@@ -189,7 +215,8 @@ class KopfWatcher:
 
     async def _run_kopf_once(self, loop: asyncio.AbstractEventLoop, deliver: Deliver) -> None:
         """Run kopf until it exits or misses a served type."""
-        stop, ended, insights = threading.Event(), asyncio.Event(), Insights()
+        stop, ended = threading.Event(), asyncio.Event()
+        requests = self._requests = RequestTimes()
 
         def heartbeat() -> None:
             if not stop.is_set():
@@ -214,8 +241,8 @@ class KopfWatcher:
 
         async def operate() -> None:
             asyncio.get_running_loop().call_later(_STABLE_SECONDS, heartbeat)
-            registry = _build_registry(deliver_until_stopped, self._namespaces, on_cleanup)
-            await _run_operator(registry, self._namespaces, stop, insights)
+            registry = _build_registry(deliver_until_stopped, self._namespaces, requests, on_cleanup)
+            await _run_operator(registry, self._namespaces, stop)
 
         def run() -> None:
             try:
@@ -228,41 +255,39 @@ class KopfWatcher:
 
         # A daemon thread, because kopf takes seconds to exit and shutdown should not wait for it.
         threading.Thread(target=run, name="kopf", daemon=True).start()
-        missed_type = asyncio.create_task(self._wait_for_missed_type(insights))
+        missed_type = asyncio.create_task(self._wait_for_missed_type())
         try:
             await asyncio.wait({missed_type, asyncio.create_task(ended.wait())}, return_when=asyncio.FIRST_COMPLETED)
         finally:
             missed_type.cancel()
             stop.set()
 
-    async def _wait_for_missed_type(self, insights: Insights) -> None:
+    async def _wait_for_missed_type(self) -> None:
         """Return once kopf has failed to discover a served type in time."""
         while True:
             await self._crd_changed.wait()
             self._crd_changed.clear()
+            # kopf starts its first watch only after the initial discovery.
+            discovered = bool(self._requests)
             await asyncio.sleep(_DISCOVERY_GRACE_SECONDS)
-            if not insights.ready_resources.is_set():
+            if not discovered:
                 # Initial discovery is slow on a busy machine, and a restart would not speed it up.
                 self._crd_changed.set()
                 continue
-            watched = {(each.group, each.plural) for each in tuple(insights.watched_resources)}
-            if missing := sorted(each.crd_name for each in self._served if (each.group, each.plural) not in watched):
+            if missing := sorted(each.crd_name for each in self._served if each not in self._requests):
                 _log.info("kopf has overlooked %s; it is started anew", ", ".join(missing))
                 self._crd_changed.set()
                 return
 
 
-async def _run_operator(
-    registry: kopf.OperatorRegistry, namespaces: Collection[str], stop: threading.Event, insights: Insights
-) -> None:
+async def _run_operator(registry: kopf.OperatorRegistry, namespaces: Collection[str], stop: threading.Event) -> None:
+    # Without this variable, kopf derives its identity from the user name, which the pod's user lacks.
+    os.environ.setdefault("POD_ID", "freehold")
     try:
         await kopf.operator(
             registry=registry,
             settings=_build_settings(),
-            insights=insights,
             standalone=True,
-            # kopf's default identity needs a user name, which the pod's user lacks.
-            identity=Identity("freehold"),
             clusterwide=not namespaces,
             namespaces=sorted(namespaces),
             stop_flag=stop,
@@ -273,14 +298,16 @@ async def _run_operator(
 
 
 def _build_registry(
-    deliver: Deliver, namespaces: Collection[str], on_cleanup: Callable[[], None]
+    deliver: Deliver, namespaces: Collection[str], requests: RequestTimes, on_cleanup: Callable[[], None]
 ) -> kopf.OperatorRegistry:
     """Build the handler registry. It has no change handlers, so kopf never writes to objects."""
     registry = kopf.OperatorRegistry()
 
     @kopf.on.login(registry=registry)
     async def log_in(**kwargs: Any) -> kopf.AiohttpSession | None:
-        return await create_session(lambda *args: deliver(lambda mapper: mapper.map_list(*args)), namespaces, **kwargs)
+        return await create_session(
+            lambda *args: deliver(lambda mapper: mapper.map_list(*args)), namespaces, requests, **kwargs
+        )
 
     @kopf.on.cleanup(registry=registry)
     async def clean_up(**_: Any) -> None:
@@ -314,6 +341,7 @@ def _build_settings() -> kopf.OperatorSettings:
     settings.networking.error_backoffs = itertools.repeat(_ERROR_RETRY_SECONDS)
     # Stop idle per-object workers quickly, because kopf waits for them on exit.
     settings.queueing.idle_timeout = 0.1
+    settings.watching.server_timeout = _WATCH_TIMEOUT_SECONDS
     settings.watching.chunk_size = DEFAULT_PAGE_SIZE
     for resource_type, selector in LABEL_SELECTORS.items():
         settings.watching.label_selectors[resource_type.group, resource_type.version, resource_type.plural] = selector

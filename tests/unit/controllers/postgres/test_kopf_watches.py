@@ -1,26 +1,48 @@
 """Supervision of kopf: watches continue after it crashes or hangs."""
 
+import ast
 import asyncio
+import getpass
 import ssl
 import threading
+from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import kopf
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
-from kopf._cogs.structs.references import Insights
 
-from freehold.kube.objects import Object
+import freehold_controllers
+from freehold.api.resource import ResourceType
+from freehold.kube.objects import SECRETS, Object
 from freehold.kube.transport import build_url
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.postgres import kopf_watches
-from freehold_controllers.postgres.kopf_watches import KopfWatcher, create_session
+from freehold_controllers.postgres.kopf_watches import KopfWatcher, RequestTimes, create_session
 from freehold_controllers.postgres.main import _crd_watch
 from freehold_controllers.postgres.watches import EventMapper
 from tests.harness.polling import until
+
+
+async def request_watch(
+    monkeypatch: pytest.MonkeyPatch, requests: RequestTimes, resource_type: ResourceType, status: int = 200
+) -> None:
+    """Send a watch request through a kopf session to a server that responds with `status`."""
+
+    async def respond(_: web.BaseRequest) -> web.Response:
+        return web.Response(status=status)
+
+    async with RawTestServer(respond) as server:
+        monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
+        monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+        connection = await create_session(lambda *_: None, (), requests)
+        assert connection is not None
+        async with connection.aiohttp_session as session:
+            await session.get(server.make_url(build_url(resource_type, None)), params={"watch": "true"})
 
 
 async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -46,12 +68,14 @@ async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
 ) -> None:
     loop, starts, released = asyncio.get_running_loop(), asyncio.Semaphore(0), threading.Event()
 
-    async def hanging(*, registry: kopf.OperatorRegistry, **_: Any) -> None:
+    cleanups: list[Callable[[], Any]] = []
+
+    async def hanging(**_: Any) -> None:
         loop.call_soon_threadsafe(starts.release)
-        handlers: Any = registry._activities.get_all_handlers()
-        await next(each.fn for each in handlers if each.activity == "cleanup")()
+        await cleanups[-1]()
         await asyncio.to_thread(released.wait, 30)
 
+    monkeypatch.setattr(kopf.on, "cleanup", lambda **_: cleanups.append)
     monkeypatch.setattr(kopf, "operator", hanging)
     watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
     async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
@@ -87,14 +111,84 @@ async def test_liveness_fails_until_kopf_keeps_running(monkeypatch: pytest.Monke
 
 async def test_no_type_counts_as_missed_before_first_discovery_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kopf_watches, "_DISCOVERY_GRACE_SECONDS", 0)
-    watcher, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
     watcher.set_served(CNPG_CLUSTERS, served=True)
-    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type(insights))
+    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type())
     for _ in range(10):
         await asyncio.sleep(0)
     assert not missed_type_check.done()
-    insights.ready_resources.set()
+    await request_watch(monkeypatch, watcher._requests, SECRETS)
     await asyncio.wait_for(missed_type_check, 30)
+
+
+async def test_watched_type_counts_as_missed_only_after_its_crd_is_recreated(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kopf_watches, "_DISCOVERY_GRACE_SECONDS", 0)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    for each in SECRETS, CNPG_CLUSTERS:
+        await request_watch(monkeypatch, watcher._requests, each)
+    watcher.set_served(CNPG_CLUSTERS, served=True)
+    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type())
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert not missed_type_check.done()
+    watcher.set_served(CNPG_CLUSTERS, served=False)
+    watcher.set_served(CNPG_CLUSTERS, served=True)
+    await asyncio.wait_for(missed_type_check, 30)
+
+
+@pytest.mark.parametrize("status", [200, 403, 404, 503])
+async def test_liveness_fails_while_a_watch_sends_no_requests(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
+    for each in SECRETS, CNPG_CLUSTERS:
+        await request_watch(monkeypatch, watcher._requests, each)
+    assert watcher.liveness_error() is None
+    watcher._requests[CNPG_CLUSTERS] -= kopf_watches._LIVENESS_TIMEOUT_SECONDS + 1
+    assert watcher.liveness_error() == "hanging watches: clusters"
+    await request_watch(monkeypatch, watcher._requests, CNPG_CLUSTERS, status)
+    assert watcher.liveness_error() is None
+    assert (CNPG_CLUSTERS in watcher._requests) is (status != 404)
+
+
+def test_idle_watch_is_renewed_before_liveness_fails() -> None:
+    timeout = kopf_watches._build_settings().watching.server_timeout
+    assert timeout is not None
+    assert 2 * timeout < kopf_watches._LIVENESS_TIMEOUT_SECONDS
+
+
+async def test_kopf_starts_without_user_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    def no_user() -> str:
+        raise KeyError("uid not found")
+
+    monkeypatch.setattr(getpass, "getuser", no_user)
+    monkeypatch.delenv("POD_ID", raising=False)
+    registry, stop, started = kopf.OperatorRegistry(), threading.Event(), threading.Event()
+
+    @kopf.on.startup(registry=registry)
+    async def stop_at_once(**_: Any) -> None:
+        started.set()
+        stop.set()
+
+    @kopf.on.login(registry=registry)
+    async def log_in(**_: Any) -> None:
+        await asyncio.Event().wait()
+
+    await asyncio.to_thread(asyncio.run, kopf_watches._run_operator(registry, (), stop))
+    assert started.is_set()
+
+
+def test_only_public_names_of_kopf_are_used() -> None:
+    """Private attributes of kopf's objects are rejected by ruff (SLF001)."""
+    sources = (path.read_text() for path in Path(freehold_controllers.__file__).parent.rglob("*.py"))
+    used: set[str] = set()
+    for node in (node for text in sources if "kopf" in text for node in ast.walk(ast.parse(text))):
+        if isinstance(node, ast.Import | ast.ImportFrom):
+            prefix = f"{node.module}." if isinstance(node, ast.ImportFrom) else ""
+            used.update(prefix + each.name for each in node.names)
+        elif isinstance(node, ast.Attribute):
+            used.add(ast.unparse(node))
+    names = {each.split(".")[1] for each in used if each.startswith("kopf.") and "(" not in each}
+    assert "operator" in names
+    assert names <= set(kopf.__all__)
 
 
 @pytest.mark.parametrize(("version", "served", "expected"), [("v1", True, 1), ("v1", False, 0), ("v2", True, 0)])
@@ -118,7 +212,7 @@ async def test_api_server_is_verified_without_strict_x509_checks(
     monkeypatch.setattr(ssl, "create_default_context", lambda **_: strict)
     monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server="https://api", token="ours"))
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-    connection = await create_session(lambda *_: None, ())
+    connection = await create_session(lambda *_: None, (), {})
     assert connection is not None
     async with connection.aiohttp_session as session:
         assert (connection.server, session.headers["Authorization"]) == ("https://api", "Bearer ours")
@@ -133,15 +227,6 @@ async def test_failed_kopf_watches_are_counted(monkeypatch: pytest.MonkeyPatch, 
         labels = {"resource": CNPG_CLUSTERS.plural, "status": str(status)}
         return REGISTRY.get_sample_value("freehold_watch_failures_total", labels) or 0
 
-    async def respond(_: web.BaseRequest) -> web.Response:
-        return web.Response(status=status)
-
     before = failures()
-    async with RawTestServer(respond) as server:
-        monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
-        monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-        connection = await create_session(lambda *_: None, ())
-        assert connection is not None
-        async with connection.aiohttp_session as session:
-            await session.get(server.make_url(build_url(CNPG_CLUSTERS, None)), params={"watch": "true"})
+    await request_watch(monkeypatch, {}, CNPG_CLUSTERS, status)
     assert failures() - before == counted

@@ -17,12 +17,15 @@ from freehold.claims.model import (
     Holder,
     Intent,
     OwnershipProof,
+    Retention,
     ScriptProgress,
     new_claim,
 )
 from freehold.claims.rules import transfer_claim
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.model.observation import Observation
+
+_FieldValue = OwnershipProof | CreateAttempt | Intent | ScriptProgress | Retention | tuple[str, ...] | None
 
 
 class ClaimHandle:
@@ -38,6 +41,15 @@ class ClaimHandle:
     @property
     def spec(self) -> ClaimSpec:
         return self._claim.spec
+
+    @property
+    def uid(self) -> str:
+        return self._claim.uid
+
+    @property
+    def reference(self) -> dict[str, str]:
+        """Owner reference to the claim."""
+        return self._claim.reference
 
     async def begin_attempt(self, now: datetime, window: timedelta, value_hash: str | None = None) -> None:
         """Record a create attempt before the CREATE is sent.
@@ -105,6 +117,18 @@ class ClaimHandle:
         )
         await self._write(evidence=proof, mark=CreateAttempt(attempt=attempt, outcome="done"), intent=None)
 
+    async def record_instance(
+        self, origin: Literal["created", "adopted"], uid: str, manager: str, created_on: datetime | None = None
+    ) -> None:
+        """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID.
+
+        Args:
+            created_on: Defaults to the current time, because PostgreSQL has no creation time.
+        """
+        now = self._store.now()
+        proof = OwnershipProof(how=origin, created_on=created_on or now, role=manager, time=now, uid=uid)
+        await self.update(evidence=proof, mark=None, intent=None)
+
     async def begin_rebind(self, current_hash: str | None, new_hash: str | None) -> None:
         """Record that both the current and the new value of a binding are ours, before the value is replaced."""
         proof = self.spec.evidence
@@ -118,10 +142,6 @@ class ClaimHandle:
         proof = self.spec.evidence
         if proof and proof.holds and current_hash in proof.holds and len(proof.holds) > 1:
             await self._write(evidence=proof.model_copy(update={"holds": [current_hash]}))
-
-    @property
-    def uid(self) -> str:
-        return self._claim.uid
 
     async def record_intent(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
         """Record the intent to drop the object before the DROP is sent.
@@ -153,8 +173,7 @@ class ClaimHandle:
 
     async def record_suspended(self, names: tuple[str, ...]) -> None:
         """Record the quoted names of objects about to be suspended. An empty tuple records that all were resumed."""
-        if names != (self.spec.suspended or ()):
-            await self._write(suspended=names or None)
+        await self.update(suspended=names or None)
 
     async def record_progress(self, progress: ScriptProgress | None) -> None:
         """Record the progress of a SQL script."""
@@ -176,9 +195,12 @@ class ClaimHandle:
         """Delete the claim, provided it has not changed since it was read."""
         await self._store.delete(self._claim)
 
-    async def _write(
-        self, **changes: OwnershipProof | CreateAttempt | Intent | ScriptProgress | tuple[str, ...] | None
-    ) -> None:
+    async def update(self, **changes: _FieldValue) -> None:
+        """Set fields of the claim. Nothing is written if they already have these values."""
+        if self.spec.model_copy(update=changes) != self.spec:
+            await self._write(**changes)
+
+    async def _write(self, **changes: _FieldValue) -> None:
         self._claim = await self._store.replace(self._claim, self.spec.model_copy(update=changes))
 
 

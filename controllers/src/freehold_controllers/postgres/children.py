@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from enum import Enum
+from enum import Enum, auto
 from functools import partial
 from typing import Any
 
@@ -51,10 +51,10 @@ def translate_write_errors(description: str, reason: str = "Refused") -> Iterato
 class OperationResult(Enum):
     """The action that `ChildClient.ensure` took."""
 
-    UNCHANGED = "it is as it is to be"
-    CREATED = "it was made"
-    UPDATED = "it was changed"
-    ADOPTED = "it was nobody's, and is ours"
+    UNCHANGED = auto()
+    CREATED = auto()
+    UPDATED = auto()
+    ADOPTED = auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,10 +97,10 @@ def cluster_ownership(
     )
 
 
-def child_ownership(owner: ChildOwner, *, adopt: bool = False) -> OwnershipStrategy:
-    """Return the strategy for all other child objects. See `check_child_ownership` for the arguments."""
+def child_ownership(owner: ChildOwner) -> OwnershipStrategy:
+    """Return the strategy for all other child objects."""
     return OwnershipStrategy(
-        partial(ownership.check_child_ownership, owner=owner, adopt=adopt),
+        partial(ownership.check_child_ownership, owner=owner),
         partial(ownership.adopt_child_patch, owner=owner),
         partial(ownership.repair_owner_patch, owner=owner),
     )

@@ -1,27 +1,21 @@
-"""Acquire and release the claims of PostgreSQL resources, and record proof of ownership."""
+"""Acquire and release the claims of PostgreSQL resources."""
 
 from __future__ import annotations
-
-from typing import Literal
 
 from freehold.base.identity import Identity
 from freehold.catalog import conflicts
 from freehold.claims.acquire import Acquired, HolderUnknown, TransferPending, acquire
-from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
-from freehold.kube.objects import Key, Object
+from freehold.claims.model import Holder, new_claim
+from freehold.kube.objects import Key
 from freehold.postgres.sql.catalog import has_proof_in_cluster
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.context import PostgresDependencies
 
 
-def claim_reference(claim: Claim) -> dict[str, str]:
-    """Return an owner reference to a claim."""
-    return {"apiVersion": CLAIM.path.api_version, "kind": CLAIM.kind, "name": claim.name, "uid": claim.uid}
-
-
 async def acquire_claim(
     deps: PostgresDependencies, requester: Key, holder: Holder, identity: Identity, account_name: str
-) -> Claim:
+) -> ClaimHandle:
     """Return the holder's claim on an identity, acquiring it if necessary.
 
     Args:
@@ -33,10 +27,10 @@ async def acquire_claim(
     """
     claim = await deps.store.read(identity.hash)
     if claim is not None and claim.spec.holder.is_same(holder):
-        return claim
+        return ClaimHandle(deps.store, claim)
     outcome = await acquire(deps.store, new_claim(identity, account_name, holder))
     if isinstance(outcome, Acquired):
-        return outcome.claim
+        return ClaimHandle(deps.store, outcome.claim)
     deps.tracker.track(requester, outcome.claim.spec.holder.resource_key)
     if isinstance(outcome, TransferPending):
         raise ReconcileError(
@@ -48,22 +42,6 @@ async def acquire_claim(
     raise ReconcileError(
         "ConflictDetected", format_message(outcome.claim, holder, deps.conflict_detail), retryable=True
     )
-
-
-async def record_ownership(
-    deps: PostgresDependencies, claim: Claim, live: Object, origin: Literal["created", "adopted"]
-) -> Claim:
-    """Record in the claim that its holder owns a Kubernetes object, and return the stored claim.
-
-    Raises:
-        Conflict: The claim changed concurrently.
-    """
-    evidence = claim.spec.evidence
-    if evidence is not None and evidence.uid == live.uid:
-        return claim
-    created = live.created or deps.now
-    proof = OwnershipProof(how=origin, created_on=created, role=deps.manager, time=deps.now, uid=live.uid)
-    return await deps.store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
 
 
 async def release_claims_in_cluster(deps: PostgresDependencies, cluster_uid: str) -> None:

@@ -255,6 +255,11 @@ class Claim:
         """Time at which the current holder acquired the claim, on the API server's clock."""
         return self.spec.holder.since or self.created
 
+    @property
+    def reference(self) -> dict[str, str]:
+        """Owner reference to the claim."""
+        return {"apiVersion": CLAIM.path.api_version, "kind": CLAIM.kind, "name": self.name, "uid": self.uid}
+
 
 def new_claim(identity: Identity, account_name: str, holder: Holder) -> Claim:
     """Build an unsaved claim for `holder`. `account_name` is the display name, such as ORGANIZATION.ACCOUNT."""

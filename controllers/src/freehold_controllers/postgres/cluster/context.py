@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from freehold.api.resource import ResourceType
-from freehold.claims.model import Claim
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.cluster import PostgresClusterSpec, PostgresClusterStatus
@@ -14,8 +13,8 @@ from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.phases import ClusterHealth
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.children import ChildClient, OwnershipStrategy, cluster_ownership
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.status import PostgresStatusWriter
@@ -34,7 +33,7 @@ class ClusterReconcileContext:
         changed: True if this reconcile changed the Cluster or its parameters.
     """
 
-    claim: Claim
+    claim: ClaimHandle
     superuser_secret: str
 
     def __init__(self, deps: PostgresDependencies, children: ChildClient, resource: Object) -> None:
@@ -102,6 +101,10 @@ class ClusterReconcileContext:
         )
         return cluster_ownership(self.owner, self.owned_uid, adopt=adopt, restore_pending=restore_pending)
 
+    def hold(self, claim: ClaimHandle) -> None:
+        """Set the claim, and make it the second owner of child objects."""
+        self.claim, self.owner = claim, replace(self.owner, claim=claim.reference)
+
     async def record_ownership(self, live: Object, *, adopted: bool = False) -> None:
         """Record in the claim that we own a Cluster that has our owner reference.
 
@@ -113,9 +116,10 @@ class ClusterReconcileContext:
         """
         # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
         older = live.created and self.resource.created and live.created < self.resource.created
-        self.claim = await claims.record_ownership(
-            self.deps, self.claim, live, "adopted" if adopted or older else "created"
-        )
+        if self.owned_uid != live.uid:
+            await self.claim.record_instance(
+                "adopted" if adopted or older else "created", live.uid, self.deps.manager, live.created
+            )
 
     def watch(self, kind: str, name: str, namespace: str | None = None) -> None:
         """Enqueue the cluster when an object changes. Call this before reading the object.

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import account_from_object
@@ -14,6 +12,7 @@ from freehold.postgres.api import cluster
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.cnpg import ownership
 from freehold_controllers.common import finalizers
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.children import translate_write_errors
@@ -39,7 +38,8 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
     claim = await ctx.deps.store.read(cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name).hash)
     claimed = False
     if claim is not None and claim.spec.holder.is_same(Holder.of(CLUSTERS, ctx.resource)):
-        claimed, ctx.claim, ctx.owner = True, claim, replace(ctx.owner, claim=claims.claim_reference(claim))
+        claimed = True
+        ctx.hold(ClaimHandle(ctx.deps.store, claim))
     delete_data = await _should_delete_data(ctx)
     served = await _read_cluster(ctx, provisioner, required=delete_data and claimed and ctx.owned_uid is not None)
     # Use owner references, not the claim: this resource never owned a Cluster that a predecessor retained.
@@ -55,7 +55,7 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
     if claimed and (ctx.owned_uid is None or (served and ctx.owned_uid != (ctx.live and ctx.live.uid))):
         if ctx.owned_uid is not None:
             await claims.release_claims_in_cluster(ctx.deps, ctx.owned_uid)
-        await ctx.deps.store.delete(ctx.claim)
+        await ctx.claim.release()
     await finalizers.remove(ctx.deps.kube, CLUSTERS, ctx.resource, ctx.deps.manager)
     return True
 

@@ -7,7 +7,6 @@ from a crash between any two steps. A failed step does not block the other steps
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from datetime import timedelta
 
 from pydantic import ValidationError
@@ -116,10 +115,7 @@ class ClusterReconciler:
         ctx.status.resource = await finalizers.add(self._deps.kube, CLUSTERS, ctx.resource, self._deps.manager)
         identity = cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name)
         holder = Holder.of(CLUSTERS, ctx.resource)
-        ctx.claim = await claims.acquire_claim(
-            self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()
-        )
-        ctx.owner = replace(ctx.owner, claim=claims.claim_reference(ctx.claim))
+        ctx.hold(await claims.acquire_claim(self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()))
         # Check now, so that no child objects are created for a foreign Cluster.
         if ctx.live is not None and (check := ctx.ownership_strategy.check(ctx.live)).ownership is Ownership.FOREIGN:
             raise ReconcileError("OwnedByOther", check.message)

@@ -7,9 +7,9 @@ from typing import Literal
 
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import account_from_object
-from freehold.claims import rules
-from freehold.claims.model import Claim, CreateAttempt, Holder, Intent, OwnershipProof, Retention
+from freehold.claims.model import Claim, CreateAttempt, Holder, Intent, OwnershipProof
 from freehold.postgres.sql.catalog import OwnershipState, classify_ownership
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
 
@@ -26,7 +26,7 @@ class DatabaseClaims:
 
     def __init__(self, cluster: ClusterContext, holder: Holder) -> None:
         self.holder = holder
-        self.held: dict[CatalogKey, Claim] = {}
+        self.held: dict[CatalogKey, ClaimHandle] = {}
         self._cluster = cluster
         self._deps = cluster.deps
         self._account = account_from_object(cluster.resource) if cluster.resource else None
@@ -38,7 +38,7 @@ class DatabaseClaims:
         for claim in await self._deps.store.list_by_holder(self.holder):
             account = claim.spec.identity.account
             if account.key == self._account.key if self._account else account.name == cluster_name:
-                self.held[_catalog_key(claim)] = claim
+                self.held[_catalog_key(claim)] = ClaimHandle(self._deps.store, claim)
             else:
                 self._other_cluster_claims.append(claim)
 
@@ -81,41 +81,35 @@ class DatabaseClaims:
             await self.record_ownership(key, "created")
             return OwnershipState.OWNED
         if state is OwnershipState.FOREIGN and key in self.held:
-            await self._update(key, mark=None)
+            await self.held[key].update(mark=None)
         return state
 
     async def record_create_attempt(self, key: CatalogKey) -> None:
         """Record that the object is absent. Call this before requesting its creation."""
         if not self.has_create_attempt(key):
             attempt = CreateAttempt(attempt=1, since=self._deps.now, outcome="sent")
-            await self._update(key, mark=attempt, evidence=None, intent=None)
+            await self.held[key].update(mark=attempt, evidence=None, intent=None)
 
     async def record_ownership(self, key: CatalogKey, origin: Literal["created", "adopted"]) -> None:
-        """Record ownership of the observed object. PostgreSQL has no creation time, so the current time is used."""
-        server, now = self._cluster.server(), self._deps.now
-        uid = server.observed[key].uid(server.uid)
-        proof = OwnershipProof(how=origin, created_on=now, role=self._deps.manager, time=now, uid=uid)
-        await self._update(key, evidence=proof, mark=None, intent=None)
-
-    async def record_retention(self, key: CatalogKey, retention: Retention) -> None:
-        """Record the deletion policy that applies once the spec no longer lists the object."""
-        await self._update(key, listing=retention)
+        """Record ownership of the observed object."""
+        server = self._cluster.server()
+        await self.held[key].record_instance(origin, server.observed[key].uid(server.uid), self._deps.manager)
 
     async def set_drop_intent(self, key: CatalogKey, *, drop: bool) -> None:
         """Set or clear the intent to drop an owned object."""
         proof = self.ownership_proof(key)
         intent = Intent(statement="DROP", created_on=proof.created_on) if drop and proof else None
-        await self._update(key, intent=intent)
+        await self.held[key].update(intent=intent)
 
     async def release(self, keys: Collection[CatalogKey]) -> None:
         """Delete the claims, including their proof of ownership."""
         for key in sorted(self.held.keys() & keys):
-            await self._deps.store.delete(self.held.pop(key))
+            await self.held.pop(key).release()
 
     async def transfer(self, target: Holder) -> None:
         """Transfer all claims, with their proof of ownership, to another resource."""
-        for key, claim in list(self.held.items()):
-            await self._update(key, holder=rules.transfer_claim(claim, target, self._deps.now).holder)
+        for claim in self.held.values():
+            await claim.transfer(target)
 
     async def _inherit_proof(self, key: CatalogKey) -> None:
         """Copy proof of ownership from an earlier cluster. A PostgresCluster that reclaims retained data is a new
@@ -129,13 +123,8 @@ class DatabaseClaims:
                 and classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
                 is OwnershipState.OWNED
             ):
-                await self._update(key, evidence=claim.spec.evidence)
+                await self.held[key].update(evidence=claim.spec.evidence)
                 await self._deps.store.delete(claim)
-
-    async def _update(self, key: CatalogKey, **changes: object) -> None:
-        claim = self.held[key]
-        if (spec := claim.spec.model_copy(update=changes)) != claim.spec:
-            self.held[key] = await self._deps.store.replace(claim, spec)
 
 
 def _catalog_key(claim: Claim) -> CatalogKey:

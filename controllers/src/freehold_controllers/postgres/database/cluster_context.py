@@ -20,7 +20,6 @@ from freehold.postgres.sql import catalog, statements
 from freehold.postgres.sql.catalog import CatalogObject, CatalogObjects
 from freehold.postgres.sql.sqlstates import SqlRemedy, classify_sqlstate
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cnpg import CnpgCluster, CnpgDatabases
@@ -189,7 +188,7 @@ class ClusterContext:
     async def _connect(self, resource: Object) -> ReachableServer:
         claim = await self.deps.store.read(cluster.cluster_identity(resource.namespace, resource.name).hash)
         owner = ChildOwner(
-            CLUSTERS, resource.namespace, resource.name, resource.uid, claims.claim_reference(claim) if claim else None
+            CLUSTERS, resource.namespace, resource.name, resource.uid, claim.reference if claim else None
         )
         cnpg = await CnpgCluster.read(self.children, self.key)
         if cnpg is None or not ownership.is_owned_by(cnpg.live, owner):

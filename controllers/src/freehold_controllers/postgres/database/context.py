@@ -23,7 +23,6 @@ from freehold.postgres.api.database import (
 from freehold.postgres.sql.catalog import CatalogObject, OwnershipState
 from freehold.postgres.sql.statements import roles_owned_by, unlisted_retention
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseClaims
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
 from freehold_controllers.postgres.status import PostgresStatusWriter
@@ -139,7 +138,7 @@ class DatabaseContext:
         """The PostgresDatabase as the owner of this database's child objects."""
         resource, claim = self.parent.resource, self.claims.held.get(self.key)
         return ChildOwner(
-            DATABASES, resource.namespace, resource.name, resource.uid, claims.claim_reference(claim) if claim else None
+            DATABASES, resource.namespace, resource.name, resource.uid, claim.reference if claim else None
         )
 
     def update_status(self, **fields: object) -> None:
@@ -185,7 +184,7 @@ class DatabaseContext:
             retention = unlisted_retention(claim.spec.listing if claim else None, resource.uid, resource.generation)
         self.update_status(deletion_policy=retention.deletion_policy)
         if claim:
-            await self.claims.record_retention(self.key, retention)
+            await claim.update(listing=retention)
 
     async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
         """Return the ownership state of the database and its roles, and record ownership of newly created ones.

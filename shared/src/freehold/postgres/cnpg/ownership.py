@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from enum import Enum
+from enum import Enum, auto
 from typing import Any
 
 from freehold.api.annotations import OWNER_ANNOTATION, OWNER_UID_LABEL, RETAINED_FROM_ANNOTATION
@@ -21,15 +21,15 @@ from freehold.postgres.api.children import ChildOwner, build_child, controller_o
 
 
 class Ownership(Enum):
-    """Whose an object is."""
+    """Relation of an existing object to the resource that needs it."""
 
-    OWNED = "OURS"
+    OWNED = auto()
     """The object has our owner reference or owner label."""
-    RETAINED = "RETURNING"
+    RETAINED = auto()
     """The object is unowned but was ours. It is reclaimed."""
-    ADOPTABLE = "ADOPTED"
+    ADOPTABLE = auto()
     """The object is unowned and the spec allows adoption."""
-    FOREIGN = "TAKEN"
+    FOREIGN = auto()
     """The object must not be modified."""
 
 
@@ -55,27 +55,41 @@ def check_cluster_ownership(
         adopt: True if the spec allows adopting an unowned Cluster.
         restore_pending: True if the Cluster must be created from `bootstrapFrom`, which rules out an existing one.
     """
-    description = f"{live.kind} {live.name}"
-    controller = controller_of(live)
-    if controller is not None:
-        if controller.get("uid") == owner.uid:
-            return OwnershipCheck(Ownership.OWNED)
-        other_owner = f"{controller.get('kind')} {controller.get('name')}"
-        return OwnershipCheck(
-            Ownership.FOREIGN, f"{description} belongs to {other_owner}: delete it there, or choose another name"
-        )
+    if controller := controller_of(live):
+        return OwnershipCheck(Ownership.OWNED) if is_owned_by(live, owner) else _owned_by_other(live, controller)
     if restore_pending:
-        message = (
-            f"{description} is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
-            "another name, or make this resource anew without bootstrapFrom to have that data"
+        return _foreign(
+            live,
+            "is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
+            "another name, or make this resource anew without bootstrapFrom to have that data",
         )
-        return OwnershipCheck(Ownership.FOREIGN, message)
-    if owned_uid == live.uid:
-        return OwnershipCheck(Ownership.RETAINED)
-    if adopt:
-        return OwnershipCheck(Ownership.ADOPTABLE)
-    message = f"{description} is there already and isn't ours: delete it, choose another name, or set spec.adoptionPolicy to adopt"
-    return OwnershipCheck(Ownership.FOREIGN, message)
+    remedy = "delete it, choose another name, or set spec.adoptionPolicy to adopt"
+    return _check_unowned(live, remedy, retained=owned_uid == live.uid, adopt=adopt)
+
+
+def check_child_ownership(live: Object, owner: ChildOwner, *, adopt: bool = False) -> OwnershipCheck:
+    """Check the ownership of any other child object. With `adopt`, an unowned object may be adopted."""
+    if is_owned_by(live, owner):
+        return OwnershipCheck(Ownership.OWNED)
+    if (controller := controller_of(live)) or OWNER_UID_LABEL in live.labels:
+        return _owned_by_other(live, controller)
+    return _check_unowned(live, "delete it, or choose another name", retained=was_retained_by(live, owner), adopt=adopt)
+
+
+def _owned_by_other(live: Object, controller: Mapping[str, Any] | None) -> OwnershipCheck:
+    labeled_owner = live.annotations.get(OWNER_ANNOTATION, "another resource")
+    other = f"{controller.get('kind')} {controller.get('name')}" if controller else labeled_owner
+    return _foreign(live, f"belongs to {other}: delete it there, or choose another name")
+
+
+def _check_unowned(live: Object, remedy: str, *, retained: bool, adopt: bool) -> OwnershipCheck:
+    if retained or adopt:
+        return OwnershipCheck(Ownership.RETAINED if retained else Ownership.ADOPTABLE)
+    return _foreign(live, f"is there already and isn't ours: {remedy}")
+
+
+def _foreign(live: Object, problem: str) -> OwnershipCheck:
+    return OwnershipCheck(Ownership.FOREIGN, f"{live.kind} {live.name} {problem}")
 
 
 def is_restore_pending(cluster: Object, live: Object | None) -> bool:
@@ -177,32 +191,6 @@ def was_retained_by(live: Object, owner: ChildOwner) -> bool:
     """Return True if the object is unowned and was retained by a resource with the owner's namespace and name."""
     orphaned = controller_of(live) is None and OWNER_UID_LABEL not in live.labels
     return orphaned and live.annotations.get(RETAINED_FROM_ANNOTATION) == f"{owner.namespace}/{owner.name}"
-
-
-def check_child_ownership(live: Object, owner: ChildOwner, *, adopt: bool = False) -> OwnershipCheck:
-    """Check the ownership of an existing child object. With `adopt`, an unowned object may be adopted."""
-    if is_owned_by(live, owner):
-        return OwnershipCheck(Ownership.OWNED)
-    description = f"{live.kind} {live.name}"
-    if other_owner := _describe_current_owner(live):
-        return OwnershipCheck(
-            Ownership.FOREIGN, f"{description} belongs to {other_owner}: delete it there, or choose another name"
-        )
-    if was_retained_by(live, owner):
-        return OwnershipCheck(Ownership.RETAINED)
-    if adopt:
-        return OwnershipCheck(Ownership.ADOPTABLE)
-    return OwnershipCheck(
-        Ownership.FOREIGN, f"{description} is there already and isn't ours: delete it, or choose another name"
-    )
-
-
-def _describe_current_owner(live: Object) -> str:
-    """Describe the owner that the object's metadata names, or return "" if it is unowned."""
-    controller = controller_of(live)
-    if controller is not None:
-        return f"{controller.get('kind')} {controller.get('name')}"
-    return live.annotations.get(OWNER_ANNOTATION, "another resource") if OWNER_UID_LABEL in live.labels else ""
 
 
 def retain_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:

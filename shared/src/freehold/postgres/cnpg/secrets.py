@@ -20,6 +20,8 @@ from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import METADATA, Leaf, Map, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
 
+_BASIC_AUTH_TYPE = "kubernetes.io/basic-auth"
+
 PASSWORD_LENGTH, PASSWORD_DIGITS = 32, 8
 """Length of a generated password and its number of digits. No character needs escaping in a URI."""
 
@@ -51,7 +53,7 @@ def generate_password(random: Random) -> str:
 def build_password_secret(name: str, role: str, password: str, owner: ChildOwner) -> dict[str, Any]:
     """Build a password Secret for a role. Its data is written only on creation."""
     data = encode_secret_data({"username": role, "password": password})
-    return build_child(SECRETS, name, owner, labels=RELOAD_LABEL, type="kubernetes.io/basic-auth", data=data)
+    return build_child(SECRETS, name, owner, labels=RELOAD_LABEL, type=_BASIC_AUTH_TYPE, data=data)
 
 
 class SecretProblem(StrEnum):
@@ -109,8 +111,6 @@ def _decode(text: str) -> str | None:
     except (binascii.Error, UnicodeDecodeError):
         return None
 
-
-_BASIC_AUTH_TYPE = "kubernetes.io/basic-auth"
 
 ROLE_SECRET_FIELDS = Struct({"metadata": Struct({"labels": PartialMap()}), "data": Struct({"username": Leaf()})})
 """Managed fields of a Secret with a generated password."""

@@ -69,7 +69,7 @@ SELECT scope, schema, owned_by, CASE grantee WHEN 0 THEN '' ELSE pg_catalog.pg_g
   WHERE grantor = owner GROUP BY scope, schema, owned_by, grantee, privilege_type, grantee = owner
 UNION ALL
 SELECT 'ROLE', '', '', rolname, NULL, false, 1
-  FROM pg_catalog.pg_roles WHERE rolname = 'cnpg_metrics_exporter'
+  FROM pg_catalog.pg_roles WHERE rolname = {metrics_role}
 UNION ALL
 SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
 """
@@ -84,7 +84,7 @@ def build_privileges_query(schemas: Iterable[str]) -> Sql:
     """
     # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
     names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
-    return sql(_PRIVILEGES_QUERY, schemas=join(names, ", "))
+    return sql(_PRIVILEGES_QUERY, schemas=join(names, ", "), metrics_role=literal(METRICS_ROLE))
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from freehold.base.sql import Sql, identifier, keywords
 from freehold.claims.model import OwnershipProof, Retention
 from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
 from freehold.postgres.api.common import SUPERUSER
+from freehold.postgres.sql.catalog import METRICS_ROLE
 
 
 def should_retain(policy: str | None, proof: OwnershipProof | None) -> bool:
@@ -67,7 +68,7 @@ def drop_role_statement(role: str) -> Sql:
     return sql.sql("DROP ROLE {role}", role=identifier(role))
 
 
-CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", "cnpg_metrics_exporter"})
+CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", METRICS_ROLE})
 """CloudNativePG's own roles, which log in without a password."""
 
 LOGIN_ROLES_QUERY: Sql = keywords(

@@ -47,7 +47,7 @@ def run(
         request_counts = count_requests(installation.control_plane, _COUNTED) - before
 
     measured_resyncs = (end.reconciles - begin.reconciles) / dataset.size
-    scopes = tuple({item.kind.build_show_all(item.target).text for item in dataset.items("any", resources)})
+    scopes = tuple({item.kind.list_query(item.target).query.text for item in dataset.items("any", resources)})
     scope_queries = sum(each.text.startswith(scopes) for each in statements)
     metrics = {
         "statements_per_resync": len(statements) / measured_resyncs,

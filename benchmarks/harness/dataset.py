@@ -61,7 +61,7 @@ class DatasetItem:
 
     @property
     def target(self) -> Target:
-        parts = (DATABASE, self.schema, self.name)[: self.kind.level.value]
+        parts = (DATABASE, self.schema, self.name)[: self.kind.scope.value]
         return self.kind.target(tuple(map(str.upper, parts)))
 
     def manifest(self, namespace: str = NAMESPACE) -> dict[str, Any]:
@@ -184,7 +184,7 @@ class Dataset:
         for item in items:
             template = self.templates[item.kind.name]
             self._emulator.sql(template.substitute_names(template.create, item), ROLE)
-        scopes = {item.kind.build_show_all(item.target).text for item in items}
+        scopes = {item.kind.list_query(item.target).query.text for item in items}
         created_on = {
             row["name"].lower(): row["created_on"] for scope in scopes for row in self._emulator.sql(scope, ROLE)
         }

@@ -162,7 +162,7 @@ def update_readme(readme: str) -> str:
 def _category(name: str) -> str:
     account, databases, bindings, postgres, other = _CATEGORIES
     if kind := KINDS.get(name):
-        return bindings if kind.slots else account if kind.level is Scope.ACCOUNT else databases
+        return bindings if kind.has_bindings else account if kind.scope is Scope.ACCOUNT else databases
     return postgres if name in DECLARED_KINDS and DECLARED_KINDS[name].domain is Domain.POSTGRES else other
 
 

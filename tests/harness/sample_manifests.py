@@ -14,7 +14,6 @@ from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, SpecField, Target
 from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
-from freehold.snowflake.planner.statements import build_create
 from freehold.snowflake.sql.datatypes import signature
 from tests.harness.paths import SAMPLES
 
@@ -39,7 +38,7 @@ def crash_tested_kinds() -> tuple[Kind, ...]:
     kinds use the same code paths.
     """
     # An object that only a system role can create is indistinguishable from a foreign one, which uses that role.
-    candidates = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
+    candidates = [kind for kind in KINDS.values() if kind.create_privilege]
     selected = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
     missing = {trait for kind in candidates for trait in _traits(kind)}.difference(*map(_traits, selected))
     while missing:
@@ -68,11 +67,25 @@ def grant_target(kind: Kind) -> str:
 
 
 def _traits(kind: Kind) -> set[tuple[str, object]]:
-    steps = ("after_create", "around_alter", "around_drop", "content", "details", "outputs", "arguments")
-    flags = ("holds_data", "history", "parameters", "create_or_alter", "restricts", "redefined", "level")
+    suspended_for_update = kind.suspension and kind.suspension.needed_for
+    traits = {
+        "post_create": kind.create.post_create,
+        "extra_steps": kind.alter.rewrite or suspended_for_update,
+        "graph": kind.has_graph,
+        "blockers": kind.drop.blockers,
+        "queries": kind.queries,
+        "outputs": kind.status.outputs,
+        "signature": kind.signature,
+        "holds_data": kind.holds_data,
+        "history": kind.show.history,
+        "parameters": kind.show.parameters,
+        "create_or_alter": kind.alter.create_or_alter,
+        "safe_clause": kind.drop.safe_clause,
+        "needs_create_or_alter": kind.needs_create_or_alter,
+    }
     return {
-        *((name, getattr(kind, name)) for name in flags),
-        *((name, bool(getattr(kind, name))) for name in steps),
+        ("scope", kind.scope),
+        *((name, bool(value)) for name, value in traits.items()),
         *(("secret", each.property.secret) for each in kind.fields),
     }
 
@@ -95,7 +108,7 @@ def sample_spec(kind: Kind, name: str, *, minimal: bool) -> dict[str, Any]:
 
 def _is_required(kind: Kind, field: SpecField) -> bool:
     # Argument types are part of the name, and the body uses the arguments.
-    in_signature = kind.arguments is not None and field.name == "arguments"
+    in_signature = kind.signature is not None and field.name == "arguments"
     return (
         in_signature
         or field.property.change is Change.IDENTITY
@@ -111,7 +124,7 @@ def container_parts(kind: Kind) -> tuple[str, ...]:
 def sample_target(kind: Kind, parts: tuple[str, ...]) -> Target:
     """Return the target with the given name parts and the sample's argument types."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
-    return kind.target_for(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
+    return kind.target_for(Name(parts, signature(kind.signature(model)) if kind.signature else None))
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
@@ -123,7 +136,7 @@ def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    return build_create(kind, sample_target(kind, parts), with_resolved_names(model, names)).text
+    return kind.build_create(sample_target(kind, parts), with_resolved_names(model, names)).text
 
 
 def alterable_change(kind: Kind) -> dict[str, Any] | None:

@@ -15,9 +15,11 @@ from freehold.api.resource import Domain
 from freehold.base import schedules
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding
+from freehold.snowflake.kinds.common.grant_statements import GRANT_STATEMENTS
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import ObjectType, Transfer
 from freehold.snowflake.model.fields import checked, prop, ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import BindingKind, Kind, ObjectKind
 from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_reference
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes, lexer, privileges
@@ -139,14 +141,22 @@ def _single_binding(binding: Callable[[Any], Binding]) -> Callable[[Any, str, Ma
     return compute
 
 
-def _schema_kind(spec: type[SnowflakeSpec], object_type: str, **attributes: Any) -> Kind:
-    return Kind(spec, Domain.SCHEMA, object_type, Scope.SCHEMA, holds_data=True, **attributes)
+def _schema_kind(spec: type[SnowflakeSpec], keyword: str, namespace: str = "", **attributes: Any) -> Kind:
+    object_type = ObjectType(keyword, Scope.SCHEMA, namespace=namespace)
+    return ObjectKind(spec=spec, domain=Domain.SCHEMA, type=object_type, holds_data=True, **attributes)
 
 
 def _binding_kind(
     spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **attributes: Any
 ) -> Kind:
-    return Kind(spec, Domain.ACCOUNT, namespace_class, Scope.ACCOUNT, holds_data=False, slots=compute, **attributes)
+    return BindingKind(
+        spec=spec,
+        domain=Domain.ACCOUNT,
+        namespace=namespace_class,
+        bindings=compute,
+        statements=GRANT_STATEMENTS,
+        **attributes,
+    )
 
 
 def _attachment_binding(spec: PolicyAttachmentSpec) -> Binding:
@@ -156,13 +166,11 @@ def _attachment_binding(spec: PolicyAttachmentSpec) -> Binding:
 
 
 TABLE = _schema_kind(TableSpec, "TABLE")
-VIEW = _schema_kind(ViewSpec, "VIEW", namespace_class="TABLE")
+VIEW = _schema_kind(ViewSpec, "VIEW", namespace="TABLE")
 MASKING_POLICY = _schema_kind(MaskingPolicySpec, "MASKING POLICY")
-FUNCTION = _schema_kind(FunctionSpec, "FUNCTION", arguments=lambda spec: [each.type for each in spec.arguments])
+FUNCTION = _schema_kind(FunctionSpec, "FUNCTION", signature=lambda spec: [each.type for each in spec.arguments])
 TASK = _schema_kind(TaskSpec, "TASK")
-GRANT = _binding_kind(
-    GrantSpec, "GRANT", _grant_bindings, faults=lambda spec: tuple(_privilege_errors(spec)), advice=_privilege_warnings
-)
+GRANT = _binding_kind(GrantSpec, "GRANT", _grant_bindings, validate=_privilege_errors, warnings=_privilege_warnings)
 ROLE_ASSIGNMENT = _binding_kind(
     RoleAssignmentSpec,
     "ROLE ASSIGNMENT",
@@ -176,7 +184,14 @@ OWNERSHIP = _binding_kind(
     OwnershipSpec,
     "OWNERSHIP",
     _single_binding(lambda spec: bindings.ownership(bindings.object_part("TABLE", *split(spec.table_name)))),
-    recipients=lambda spec: (spec.role_name,),
+    transfer=Transfer[OwnershipSpec](
+        target=lambda _binding: None,
+        new_owner=lambda spec: spec.role_name,
+        already_ours=lambda _row, _role: False,
+        deletion_spec=SnowflakeSpec,
+        reverts_on_delete=lambda _spec: False,
+        revert_spec=lambda _role: SnowflakeSpec(),
+    ),
 )
 POLICY_ATTACHMENT = _binding_kind(PolicyAttachmentSpec, "POLICY ATTACHMENT", _single_binding(_attachment_binding))
 

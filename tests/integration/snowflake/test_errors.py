@@ -24,7 +24,6 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.statements import build_create
 from freehold_devstack.snowflake.engine.faults import Fault
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from tests.integration.snowflake.helpers import TAG
@@ -177,7 +176,7 @@ async def test_sql_body_quoted_in_create_error_is_redacted(
 ) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate({**IN_SCHEMA, **SQL_BODIES[kind]})
-    statement = build_create(declared, declared.target(("D", "S", "X")), spec)
+    statement = declared.build_create(declared.target(("D", "S", "X")), spec)
     emulator.faults.add(Fault(match="^CREATE", action="error", number=1003, sqlstate="42000", message=QUOTING_ERROR))
 
     with pytest.raises(SnowflakeError) as error:

@@ -27,7 +27,7 @@ class BoundObserver:
 
     async def __call__(self, kind: str, *parts: str, depth: Depth = "shallow") -> Observation | None:
         target = KINDS[kind].target(parts)
-        details = tuple(KINDS[kind].details)
+        details = KINDS[kind].query_names
         return await self._snowflake.observe(self._settings, KINDS[kind], target, depth, TAG, details=details)
 
 

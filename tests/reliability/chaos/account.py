@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from freehold.api.resource import plural
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.references import Scope
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.sample_manifests import FOREIGN_DATABASE, container_parts
@@ -50,18 +50,20 @@ async def show_objects(
             because other databases may be dropped concurrently.
     """
     by_name: dict[Parts, Row] = {}
-    types = kind.shown_as or plural(kind.object_type)
+    types = (isinstance(kind, ObjectKind) and kind.type.plural) or plural(kind.object_type)
     for scope, outer in _scopes(kind, databases):
         for row in await execute_sql(emulator, f"SHOW {types} LIKE '{pattern}'{scope}"):
-            inner = (str(row[kind.database_column]), str(row["schema_name"])) if kind.level is Scope.SCHEMA else outer
-            stable = {column: value for column, value in row.items() if column not in kind.volatile}
+            inner = (
+                (str(row[kind.show.database_column]), str(row["schema_name"])) if kind.scope is Scope.SCHEMA else outer
+            )
+            stable = {column: value for column, value in row.items() if column not in kind.status.volatile}
             by_name[(*inner, str(row["name"]))] = stable
     return by_name
 
 
 def _scopes(kind: Kind, databases: Collection[str] | None) -> list[tuple[str, Parts]]:
     """Return each IN clause to query, with the name parts that its SHOW rows omit."""
-    if kind.level is not Scope.DATABASE:
-        return [(" IN ACCOUNT" if kind.level is Scope.SCHEMA else "", ())]
+    if kind.scope is not Scope.DATABASE:
+        return [(" IN ACCOUNT" if kind.scope is Scope.SCHEMA else "", ())]
     names = (container_parts(kind)[0], FOREIGN_DATABASE) if databases is None else databases
     return [(f' IN DATABASE "{name}"', (name,)) for name in names]

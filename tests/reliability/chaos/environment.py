@@ -60,7 +60,7 @@ class ChaosEnvironment:
         """Configure an environment with `lanes` concurrent rounds for the given kinds."""
         self._lane_count = lanes
         self._kinds = kinds
-        self._referenced = referenced_kinds(kind for kind in kinds if kind.slots is None)
+        self._referenced = referenced_kinds(kind for kind in kinds if not kind.has_bindings)
         self._stack = AsyncExitStack()
         self._control_plane: ControlPlane
         self._folder: Path
@@ -177,7 +177,7 @@ class ChaosEnvironment:
 def _limited_role_grants(kinds: Sequence[Kind], referenced: Sequence[Kind]) -> list[str]:
     """Return the grants that let the limited role create objects like the samples inside the referenced ones."""
     # Bindings are tested on objects that the role owns. Privileges to bind any object would make more objects visible.
-    created_kinds = [KINDS["AccountRole"], KINDS["User"], *(kind for kind in kinds if kind.slots is None)]
+    created_kinds = [KINDS["AccountRole"], KINDS["User"], *(kind for kind in kinds if not kind.has_bindings)]
     on_account = [each.statement.text for each in required_grants(created_kinds, LIMITED_ROLE, AbsenceProof.NONE)]
     return [*on_account, *(f"GRANT ALL ON {grant_target(each)} TO ROLE {LIMITED_ROLE}" for each in referenced)]
 

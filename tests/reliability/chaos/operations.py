@@ -108,6 +108,10 @@ OPERATIONS = (
     CrashOperation("hand-over", CrashCase.delete, _is_transferred, _prepare_transfer),
     CrashOperation("delete", CrashCase.delete, _is_deleted, _create),
     CrashOperation(
-        "destroy", CrashCase.delete, _is_deleted, _create_with_force_destroy, applies_to=lambda each: each.kind.content
+        "destroy",
+        CrashCase.delete,
+        _is_deleted,
+        _create_with_force_destroy,
+        applies_to=lambda each: each.kind.drop.blockers,
     ),
 )

@@ -86,7 +86,7 @@ def _is_distinct(variant: ScenarioVariant, template: ResourceTemplate, operation
         return variant is ScenarioVariant.PLAIN
     if variant is ScenarioVariant.LIMITED_ROLE:
         # A limited role cannot prove that an object is empty, so it drops the object only with force-destroy.
-        return operation.name not in ("delete", "force-new") or not kind.content
+        return operation.name not in ("delete", "force-new") or not kind.drop.blockers
     # A foreign grant is indistinguishable from an identical grant of ours whose response was lost.
-    grants = kind.filling and not kind.filling.value and operation.name in ("create", "update")
+    grants = kind.has_bindings and not kind.value_fields and operation.name in ("create", "update")
     return not (operation.adopts or grants)

@@ -39,7 +39,7 @@ class ResourceTemplate:
         """Return names that could be confused with this one: by LIKE wildcard, by case, or in another container."""
         *container, name = parts
         # Users whose names differ only in case would share a login name.
-        by_case = [] if self.kind.also_unique else [(*container, name.lower())]
+        by_case = [] if self.kind.create.unique_fields else [(*container, name.lower())]
         elsewhere = [(*[sample_manifests.FOREIGN_DATABASE] * len(container), name)] if container else []
         return [(*container, name.replace("_", "X")), *by_case, *elsewhere]
 

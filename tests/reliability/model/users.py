@@ -149,7 +149,7 @@ class SimulatedUsers:
     def managed_object(self, resource: Object) -> ModelObjectName | None:
         """Return the name of the object that a resource manages, or None if a parent is not declared."""
         container: tuple[str, ...] = ()
-        for kind in ("Database", "Schema")[: KINDS[resource.kind].level.value - 1]:
+        for kind in ("Database", "Schema")[: KINDS[resource.kind].scope.value - 1]:
             named = resource.spec.get(f"{kind.lower()}Name")
             parent = next((self.get(each) for each in self.references(resource) if each.kind == kind), None)
             if named is None and parent is None:

@@ -11,7 +11,6 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner.statements import build_create
 from tests.reliability.properties import parsing, statements
 from tests.reliability.properties.generators.references import GeneratedResources
 from tests.reliability.properties.generators.specs import OWN_PREFIX, GenerationFailed, SpecDraft, SpecGenerator
@@ -80,6 +79,6 @@ def _statements(
     old, new = resources.resolve(old, hostile=hostile), resources.resolve(new, hostile=hostile)
     # Two targets are enough, because the statements for all privileges contain the same names.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
-        yield build_create(kind, target, old)
+        yield kind.build_create(target, old)
         yield from statements.queries_and_drop(kind, target)
         yield from statements.update_statements(kind, target, old, new)

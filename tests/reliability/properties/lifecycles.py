@@ -13,7 +13,7 @@ from typing import Any
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
 from tests.harness.fakes.emulated_account import OUR_ROLE
@@ -149,20 +149,20 @@ class Lifecycle:
 
     async def _delete(self, tree: SpecTree, targets: list[Target]) -> None:
         """Delete the resource and assert that nothing it ever managed remains."""
-        env, binding_statements = self._env, self._kind.filling
+        env, kind = self._env, self._kind
         self.history.append("deleted")
         await self._apply(tree, deletionTimestamp="2026-11-30T13:00:00Z")
         assert env.get(self._key) is None, "the resource was not deleted"
         assert not env.claimed(self._kind), "a claim was not deleted"
         for target in dict.fromkeys(targets):
             if observed := await env.observe(self._kind, target):
-                assert binding_statements, "the object was not dropped"
+                assert isinstance(kind, BindingKind), "the object was not dropped"
                 assert target.binding
                 assert (
-                    binding_statements.empty(binding_statements.named(target.binding, observed.row), False) is None
+                    kind.statements.unbind(kind.statements.unbind_target(target.binding, observed.row), False) is None
                 ), f"{target} stays"
                 if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
-                    assert binding_statements.free(observed.row, OUR_ROLE), f"{target} was not reset"
+                    assert kind.is_already_ours(observed.row, OUR_ROLE), f"{target} was not reset"
 
     async def _compare_with_new(self, tree: SpecTree, observed: ObservedValues) -> None:
         """Assert that ALTERs and resets produce the same object as CREATE. This check is independent of Freehold's

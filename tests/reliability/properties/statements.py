@@ -5,31 +5,31 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from freehold.base.sql import Sql
-from freehold.snowflake.model.kind import BindingStatements, Kind
+from freehold.snowflake.model.capabilities import BindingStatements
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Change, Target, values_to_compare
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import statements
 from freehold.snowflake.planner.hashes import field_hashes
-from freehold.snowflake.planner.statements import build_drop
 
 
 def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
     """Yield the queries about an object and the statement that drops or unbinds it."""
     yield kind.build_show(target)
-    if kind.filling is None:
-        yield kind.build_show_all(target)
-    if kind.parameters:
+    if not kind.has_bindings:
+        yield kind.list_query(target).query
+    if kind.show.parameters:
         yield kind.build_show_parameters(target)
-    yield from (query(target) for query in kind.details.values())
-    yield from (each.query(target) for each in kind.content)
-    if kind.filling is None:
-        yield build_drop(kind, target)
+    yield from (query.build(target) for query in kind.queries)
+    yield from (each.query(target) for each in kind.drop.blockers)
+    if not isinstance(kind, BindingKind):
+        yield kind.build_drop(target)
     elif (
         target.binding
-        and kind.filling.named is BindingStatements.named
-        and (unbind := kind.filling.empty(target.binding, False))
+        and kind.statements.unbind_target is BindingStatements.unbind_target
+        and (unbind := kind.statements.unbind(target.binding, False))
     ):
         yield unbind
 

@@ -52,5 +52,5 @@ async def test_reference_to_other_object_type_is_rejected(env: PropertyEnvironme
 
 
 def test_every_object_kind_except_share_can_be_referenced_by_its_type() -> None:
-    objects = (each for each in KINDS.values() if not each.slots and each.name != "Share")
-    assert {each.name: each.securable or each.object_type for each in objects} == TYPES
+    objects = (each for each in KINDS.values() if not each.has_bindings and each.name != "Share")
+    assert {each.name: each.securable for each in objects} == TYPES

@@ -41,7 +41,7 @@ def shard_key(resource: Object) -> int:
         return shard_for(resource.namespace)
     if resource.kind not in KINDS:
         return default_shard(resource.key)
-    if KINDS[resource.kind].surroundings:
+    if KINDS[resource.kind].has_graph:
         # `graph_lock` is local to a process, so all tasks share one shard however they name their schema.
         return shard_for(resource.kind)
     scope = {name: resource.spec[name] for name in scope_fields(resource.kind) if name in resource.spec}
@@ -51,7 +51,7 @@ def shard_key(resource: Object) -> int:
 @cache
 def scope_fields(kind: str) -> tuple[str, ...]:
     """Return the spec fields that name a kind's scope. Account-level kinds have none."""
-    pattern = _SCOPE_FIELDS_BY_KIND.get(kind, _BINDING_TARGET_FIELDS if KINDS[kind].slots else _CONTAINER_FIELDS)
+    pattern = _SCOPE_FIELDS_BY_KIND.get(kind, _BINDING_TARGET_FIELDS if KINDS[kind].has_bindings else _CONTAINER_FIELDS)
     identity_fields = (each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY)
     return tuple(name for name in identity_fields if re.fullmatch(pattern, name))
 

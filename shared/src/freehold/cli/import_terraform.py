@@ -146,7 +146,7 @@ def convert_instance(instance: TerraformInstance) -> tuple[Kind, dict[str, Any],
     spec = _convert_block(
         dict(_explicit_attributes(kind, instance.values, omitted)), _cached_schema(kind.spec), "", omitted
     )
-    if kind.slots and omitted:
+    if kind.has_bindings and omitted:
         raise ValueError(f"{kind.name} has no field for {', '.join(omitted)}")
     policies = {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
     return kind, spec | policies, sorted(set(omitted))

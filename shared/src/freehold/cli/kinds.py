@@ -15,7 +15,7 @@ def kinds() -> None:
             kind.name,
             ", ".join(kind.resource.short_names),
             kind.object_type,
-            kind.level.name.lower(),
+            kind.scope.name.lower(),
             kind.domain.value,
             "yes" if kind.holds_data else "no",
         )

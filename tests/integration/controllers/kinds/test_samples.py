@@ -10,6 +10,7 @@ from freehold.api.resource import Domain
 from freehold.base.identity import Binding, Identity
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import BindingKind
 from tests.harness.paths import SAMPLES
 from tests.harness.tenants.tenant import Tenant
 
@@ -35,7 +36,7 @@ def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
     }
     # Delete bindings first. Dropping an object would remove its bindings without a separate statement.
     for has_bindings in (True, False):
-        to_delete = {kind: sample for kind, sample in samples.items() if bool(KINDS[kind].slots) is has_bindings}
+        to_delete = {kind: sample for kind, sample in samples.items() if KINDS[kind].has_bindings is has_bindings}
         for kind, sample in to_delete.items():
             tenant.delete(kind, sample["metadata"]["name"])
         for kind, sample in to_delete.items():
@@ -73,15 +74,15 @@ def _check_custom_kinds(tenant: Tenant) -> None:
 def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
     """Return the prefixes of a sample's create and delete statements. None means that deletion sends nothing."""
     declared = KINDS[kind]
-    if declared.filling is None:
+    if not isinstance(declared, BindingKind):
         # CREATE has a space between a function's name and its arguments.
-        bare = f"{name.partition('(')[0]} (" if declared.arguments else name
+        bare = f"{name.partition('(')[0]} (" if declared.signature else name
         return [(f"CREATE {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
     prefixes: list[tuple[str, str | None]] = []
     for fqn in name.split(", "):
         binding = Identity.parse("A", declared.object_class, fqn).name
         assert isinstance(binding, Binding)
-        end = declared.filling.empty(binding, False)
+        end = declared.statements.unbind(binding, False)
         prefixes.append((_bind_prefix(end.text), end.text) if end else (f"GRANT {fqn} ", None))
     return prefixes
 

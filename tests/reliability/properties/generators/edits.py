@@ -135,7 +135,7 @@ class SpecEditor(SpecGenerator):
             if before is None:
                 return True
             old = kind.spec.model_validate(before)
-            if not kind.slots and names != prerequisites.managed_names(kind, old):
+            if not kind.has_bindings and names != prerequisites.managed_names(kind, old):
                 return False
             old, spec = prerequisites.resolve_references(kind, old), prerequisites.resolve_references(kind, spec)
         except (ValidationError, InvalidName):

@@ -86,11 +86,7 @@ def resolve_references(kind: Kind, spec: SnowflakeSpec) -> SnowflakeSpec:
 def securables() -> Sequence[tuple[str, tuple[str, ...]]]:
     """Return the type and name parts of each declared object."""
     kinds = (KINDS[each] for each in referenced_kinds())
-    return [
-        (kind.securable or kind.object_type, name_parts(kind.name, name))
-        for kind in kinds
-        for name in declared_resources(kind.name)
-    ]
+    return [(kind.securable, name_parts(kind.name, name)) for kind in kinds for name in declared_resources(kind.name)]
 
 
 @cache

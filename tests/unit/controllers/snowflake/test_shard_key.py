@@ -43,7 +43,7 @@ def test_resources_of_one_scope_have_a_stable_shard(shard: int, resources: list[
 
 
 def test_every_scoped_kind_is_sharded_by_its_scope() -> None:
-    scoped = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Scope.ACCOUNT]
+    scoped = [name for name, kind in KINDS.items() if kind.has_bindings or kind.scope is not Scope.ACCOUNT]
     assert not [name for name in scoped if not scope_fields(name)]
 
 

@@ -15,8 +15,9 @@ from freehold.catalog.rbac import render_permissions
 from freehold.catalog.registry import DeclaredKind
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api.common import POSTGRES_GROUP
+from freehold.snowflake.model.capabilities import ObjectType
 from freehold.snowflake.model.fields import ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -31,8 +32,8 @@ class BetaSpec(SnowflakeSpec):
     alpha_ref: Reference | None = ref("Alpha", resolves_to="alpha_name", parent=True)
 
 
-ALPHA = Kind(AlphaSpec, Domain.ACCOUNT, "ALPHA", Scope.ACCOUNT, holds_data=True)
-BETA = Kind(BetaSpec, Domain.SCHEMA, "BETA", Scope.SCHEMA, holds_data=True)
+ALPHA = ObjectKind(spec=AlphaSpec, domain=Domain.ACCOUNT, type=ObjectType("ALPHA", Scope.ACCOUNT), holds_data=True)
+BETA = ObjectKind(spec=BetaSpec, domain=Domain.SCHEMA, type=ObjectType("BETA", Scope.SCHEMA), holds_data=True)
 PROVIDER_CONFIG = Resource(ResourceType(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"), AlphaSpec, None)
 
 Rules = Sequence[Mapping[str, Sequence[str]]]

@@ -142,7 +142,7 @@ def test_immutable_field_change_is_refused_without_force_new(claimed: CliCluster
 
 
 async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
-    kind = replace(KINDS["Database"], faults=lambda _spec: ("spec.x: no schedule",))
+    kind = replace(KINDS["Database"], validate=lambda _spec: ("spec.x: no schedule",))
     result = await explain_resource(
         ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine", {"name": "NEW"})
     )

@@ -21,7 +21,7 @@ from tests.harness.paths import ROOT
 from tests.harness.sample_manifests import load_sample
 from tests.harness.tenants.seed import SEED
 
-SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if not kind.created_by])
+SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings])
 # Assign to a role that Freehold's role can see with every `--absence` option.
 next(each for each in SAMPLES if each["kind"] == "AccountRoleAssignment")["spec"]["toRole"] = "DATA_STEWARD"
 READABLE = {"Database", "Table", "Task", "Warehouse"}
@@ -64,7 +64,7 @@ async def test_script_suffices_from_first_create_to_last_drop(absence: AbsencePr
     keys = await apply_samples(rig, **({"freehold.dev/force-destroy": "true"} if absence is AbsenceProof.NONE else {}))
     assert not await rig.reconcile(*keys)
     for is_binding in (True, False):
-        assert not await unsettled(rig, [rig.delete(key) for key in keys if bool(KINDS[key.kind].slots) is is_binding])
+        assert not await unsettled(rig, [rig.delete(key) for key in keys if KINDS[key.kind].has_bindings is is_binding])
     assert not rig.claims
 
 

@@ -11,7 +11,7 @@ from typing import Protocol
 
 from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identity import Binding, Identity
+from freehold.base.identity import Identity
 from freehold.catalog import conflicts
 from freehold.claims.acquire import (
     Acquired,
@@ -168,7 +168,7 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
     Raises:
         ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
     """
-    transferred = managed.kind.moves(identity.name) if isinstance(identity.name, Binding) else None
+    transferred = managed.kind.transferred_object(identity.name)
     if transferred is None:
         return
     object_type, name = transferred

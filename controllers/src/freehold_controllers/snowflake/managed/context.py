@@ -63,9 +63,9 @@ class ManagedResource:
         manifest: Mapping[str, Any] = resource.spec
         if resource.deleting:
             # An invalid spec must not block deletion. Parse only the fields needed for it, or none if abandoned.
-            known = {field.alias or name for name, field in kind.ending.model_fields.items()}
+            known = {field.alias or name for name, field in kind.deletion_spec.model_fields.items()}
             used = () if is_abandoned(resource.annotations) else known & manifest.keys()
-            model, manifest = kind.ending, {key: manifest[key] for key in used}
+            model, manifest = kind.deletion_spec, {key: manifest[key] for key in used}
         try:
             spec = model.model_validate(manifest)
         except ValidationError as error:
@@ -84,7 +84,7 @@ class ManagedResource:
     @property
     def has_bindings(self) -> bool:
         """True if the resource manages bindings. Its spec may then list other bindings than it has claimed."""
-        return self.kind.slots is not None
+        return self.kind.has_bindings
 
     @property
     def provider(self) -> tuple[str, str]:

@@ -25,6 +25,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
+from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
@@ -32,7 +33,6 @@ from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create
-from freehold.snowflake.planner.statements import build_create, build_create_grant
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
@@ -53,7 +53,7 @@ async def create(
     writer: ManagedStatusWriter,
 ) -> ObservedState:
     """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does."""
-    before, timeout = handle.spec, managed.kind.statement_limit
+    before, timeout = handle.spec, managed.kind.statement_timeout
     if not deps.in_flight.may_create(handle.uid, before.mark, timeout):
         message = f"a CREATE of {client.target} by another process may still be under way, which must be over first"
         raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
@@ -89,7 +89,7 @@ async def _attempt_create(
     """
     previous_attempt = handle.spec.mark
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
-    statement = build_create(client.kind, client.target, spec)
+    statement = client.kind.build_create(client.target, spec)
     if handle.spec.evidence is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.
@@ -108,7 +108,8 @@ async def _attempt_create(
         # the attempt pending, but an older object cannot be mistaken for its result.
         await handle.record_failed_attempt(previous_attempt)
         if error.number not in NAME_TAKEN_NUMBERS:
-            error.remedy = _permission_hint(client, error) or error.remedy
+            if error.error_class is ErrorClass.PERMISSION:
+                error.remedy = client.kind.permission_hint(client.target, client.role, error.message) or error.remedy
             if error.number in NOT_GRANTED_NUMBERS:
                 # Name the binding, because the resource may have others that were granted.
                 raise ReconcileError.of(
@@ -120,8 +121,7 @@ async def _attempt_create(
     # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
     # recorded attempt.
     observed = await client.observe("shallow")
-    if observed is None and (binding_statements := client.kind.filling):
-        reason = Reason.GRANT_NOT_EXECUTED if binding_statements.granted else Reason.RECONCILE_ERROR
+    if observed is None and (reason := client.kind.ineffective_create_reason):
         raise ReconcileError(reason, f"{client.target} was accepted by Snowflake, and isn't shown")
     observed = await observer.with_owner(client, observed) if observed and observed.has_created_on else None
     if observed is None or (client.target.binding is None and observed.owner != client.role):
@@ -192,22 +192,10 @@ async def with_ownership_details(client: ExternalClient, claim: ClaimSpec, state
     if not isinstance(state, Observation) or not has_pending_create(claim):
         return state
     kind, detailed = client.kind, None
-    if kind.adoptable(state) and kind.adoption_details.difference(state.details or ()):
-        detailed = await replace(client, details=client.details | kind.adoption_details).observe("deep")
+    queries = query_names(kind.adoption.queries)
+    if kind.adoption.check(state) and queries.difference(state.details or ()):
+        detailed = await replace(client, details=client.details | queries).observe("deep")
     return await observer.with_owner(client, detailed or state)
-
-
-def _permission_hint(client: ExternalClient, error: SnowflakeError) -> str:
-    """Return a hint for a permission error on a binding or on the parent of a new object, or an empty string."""
-    if error.error_class is not ErrorClass.PERMISSION:
-        return ""
-    if client.kind.filling and client.target.binding:
-        return client.kind.filling.refused(client.target.binding)
-    if f"operate on {client.kind.level.name.lower()} " not in error.message:
-        return ""
-    if role := client.kind.created_by:
-        return f"Only {role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
-    return f"Run {build_create_grant(client.kind, client.target, client.role)}."
 
 
 async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> None:
@@ -215,7 +203,7 @@ async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, sp
 
     They are not retried after a crash, because later they could affect objects that others have created.
     """
-    for step in client.kind.after_create(client.target, spec) if client.kind.after_create else ():
+    for step in client.kind.create.post_create(client.target, spec) if client.kind.create.post_create else ():
         try:
             if await client.should_run(step):
                 await _run_step_with_claim(client, handle, step)

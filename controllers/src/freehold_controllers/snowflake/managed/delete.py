@@ -213,7 +213,7 @@ async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle
             f"{identity.fqn} lives in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
             f"{'/'.join(managed.provider)} leads to {login.account.name} ({login.account.key})",
         )
-    details = frozenset(managed.kind.details) if managed.kind.spared else frozenset[str]()
+    details = managed.kind.query_names if managed.kind.drop.veto else frozenset[str]()
     # Do not use the spec to redact errors. It may be incomplete during deletion.
     return replace(
         deps.external_client(managed, login, managed.kind.target_for(identity.identity.name), details), spec=None

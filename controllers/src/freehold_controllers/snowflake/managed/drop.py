@@ -75,7 +75,7 @@ async def find_drop_blocker(
 
 
 def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
-    if inputs.kind.locks_out is None or inputs.claim is None:
+    if inputs.kind.lockout is None or inputs.claim is None:
         return None
     account = inputs.claim.identity.account.key
     configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
@@ -185,7 +185,7 @@ async def drop(
     await handle.record_intent(statement, observed.created_on)
     # Observe again, because the checks and writes above took time.
     current = await client.observe_ignoring_parent(handle.spec.evidence)
-    vetoed = client.kind.spared is not None and isinstance(current, Observation) and client.kind.spared(current)
+    vetoed = client.kind.drop.veto is not None and isinstance(current, Observation) and client.kind.drop.veto(current)
     if vetoed or not client.is_same_instance(current, observed):
         await _cancel_drop(deps, managed, handle, reserved_at, current)
         return current
@@ -264,7 +264,7 @@ async def explain_drop_error(client: ExternalClient, error: SnowflakeError) -> E
     """Return an error that names the objects blocking the DROP, or the original error if they are unknown."""
     if error.error_class is not ErrorClass.CONFLICT:
         return error
-    for blocker in (each for each in client.kind.content if each.enforced_by_snowflake):
+    for blocker in (each for each in client.kind.drop.blockers if each.enforced_by_snowflake):
         # Fall back to the original error if the query fails, for example without a warehouse.
         with suppress(SnowflakeError):
             if dependents := await list_blocking_objects(client, blocker):

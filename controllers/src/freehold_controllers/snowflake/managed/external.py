@@ -50,7 +50,7 @@ class ExternalClient(Observer):
 
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""
-        timeout = self.kind.statement_limit
+        timeout = self.kind.statement_timeout
         await self.snowflake.execute(
             self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active
         )
@@ -202,7 +202,7 @@ class InFlightStatements:
         self, uid: str, claim: ClaimSpec, kind: Kind, spec: SnowflakeSpec
     ) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
         """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
-        timeout = kind.statement_limit
+        timeout = kind.statement_timeout
         if claim.intent is not None and self.is_in_flight(uid, "DROP", timeout):
             return "DROP"
         attempt = claim.mark

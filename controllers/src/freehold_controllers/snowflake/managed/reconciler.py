@@ -395,7 +395,7 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
     if not isinstance(state, Observation) or isinstance(decide(inputs, state), InSync):
         return state
-    if (client.kind.surroundings or client.kind.disowned) and depth == "shallow":
+    if client.kind.needs_deep_observation and depth == "shallow":
         ctx.observed_deep = True
         return await client.observe_or_absence("deep", proof)
     return await client.observe_or_absence(depth, proof) if state.cached else state

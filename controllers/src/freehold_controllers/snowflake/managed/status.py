@@ -19,6 +19,7 @@ from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import names_to_warn_about, warns_on_drop
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff
@@ -200,14 +201,15 @@ def warn_dangling_references(deps: Dependencies, managed: ManagedResource, dropp
 def _referencing_resources(deps: Dependencies, managed: ManagedResource, dropped: Target) -> Iterator[Object]:
     account = managed.object.status.get("account")
     for kind in KINDS.values():
-        referenced_names = kind.needs.get(managed.kind.name)
-        if referenced_names is None or kind.name in deps.disabled:
+        if not warns_on_drop(kind.spec, managed.kind.name) or kind.name in deps.disabled:
             continue
         for resource in deps.reflectors[kind.name].store.values():
             # Skip invalid specs, which their own reconcile reports.
             with suppress(ValueError):
                 active_in_account = not resource.deleting and resource.status.get("account") == account
-                if active_in_account and dropped.parts in referenced_names(kind.spec.model_validate(resource.spec)):
+                if active_in_account and dropped.parts in names_to_warn_about(
+                    kind.spec.model_validate(resource.spec), managed.kind.name
+                ):
                     yield resource
 
 

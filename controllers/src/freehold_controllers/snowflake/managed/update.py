@@ -138,7 +138,7 @@ def graph_lock(deps: Dependencies, kind: Kind, identity: Identity) -> AbstractAs
     Without it, one reconcile could mistake a root task that another has suspended for the desired state, or resume it
     too early. The lock covers the whole schema, because a task's graph is known only after observing it.
     """
-    if not kind.surroundings:
+    if not kind.has_graph:
         return nullcontext()
     return deps.graph_locks.lock(digest(json.dumps([identity.account, *identity.parts[:-1]])), lambda _annotation: None)
 
@@ -158,12 +158,12 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
         return
     transferred = grants.transferred_object_observer(client)
     kind = (transferred or client).kind
-    if kind.resume is None:
+    if kind.suspension is None:
         return
     # The new owner may already have resumed an object that our role cannot resume.
     for name in () if await grants.find_running_object(client) else handle.spec.suspended:
         try:
-            await client.execute(kind.resume(kind.target(split(name))))
+            await client.run_step(kind.suspension.resume_step(kind.target(split(name))))
         except SnowflakeError as error:
             # A transferred object may still exist although our role can no longer see it.
             if transferred and await transferred.observe_ignoring_parent() is not Absence.PROVED:
@@ -197,7 +197,7 @@ async def _suspended_for_transfer(
         raise ReconcileError.of(running)
     await handle.record_suspended((running.target.name.text,))
     try:
-        await client.execute(running.suspend)
+        await client.run_step(running.suspend)
         yield
     except (ReconcileError, SnowflakeError) as error:
         # An in-flight statement could suspend the object again. In that case the next reconcile resumes it.

@@ -60,7 +60,7 @@ async def plan_snowflake(
 async def _list_undeclared(kube: KubeClient, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:
     """Return the resources in the manifests' namespaces that no manifest declares, children before parents."""
     namespaces = sorted({key.namespace for key in declared})
-    kinds = sorted(KINDS.values(), key=lambda kind: -kind.level.value)
+    kinds = sorted(KINDS.values(), key=lambda kind: -kind.scope.value)
     return [
         each
         for kind in kinds

@@ -308,7 +308,7 @@ class SnowflakePlanner:
         """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""
         kind, force = resolved.kind, is_force_destroy(resource.annotations)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
-        detail_queries = frozenset(kind.details if kind.spared else ())
+        detail_queries = frozenset(kind.query_names if kind.drop.veto else ())
         for claim in claims:
             target = kind.target_for(claim.spec.identity.identity.name)
             observer = Observer(

@@ -35,6 +35,7 @@ from freehold.snowflake.client.session import (
 )
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.client.show_cache import ShowCache
+from freehold.snowflake.model.capabilities import CreationTime
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Parameter, Row
 from freehold.snowflake.model.property import Target
@@ -189,9 +190,11 @@ class SnowflakeClient:
         observation = Observation(row, cached=cached is not None)
         if reason := kind.unreadable_reason(row):
             return replace(observation, unreadable=reason)
-        if depth == "shallow":
-            return observation
         try:
+            if source := kind.show.created_on:
+                observation = await self._with_created_on(settings, source, target, observation, tag)
+            if depth == "shallow":
+                return observation
             return await self._observe_details(settings, kind, target, observation, tag, details)
         except SnowflakeError as error:
             if error.number not in NOT_VISIBLE_NUMBERS:
@@ -202,22 +205,41 @@ class SnowflakeClient:
     async def _cached_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
     ) -> Row | None:
-        names = kind.lookup_keys(target)
+        names = kind.list_query(target).names
         snapshot = await self._show_cache.get_if_cheaper(
             settings, show_cache.enclosing_scope(kind, target), not_before, names[0]
         )
         rows = [row for name in names for row in snapshot.rows_named(name)] if snapshot else []
-        return kind.find_row(target, rows)
+        return await self._find_row(settings, kind, target, rows)
 
     async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
         rows = await self._executor.read(settings, kind.build_show(target), tag)
-        row = kind.find_row(target, rows)
+        row = await self._find_row(settings, kind, target, rows)
         if row is None and len(rows) >= show_cache.SHOW_ROW_LIMIT:
             raise TruncatedResult(
                 f"SHOW answered with {len(rows)} rows, its limit, and {target.name} wasn't among them",
                 error_class=ErrorClass.TERMINAL,
             )
         return row
+
+    async def _find_row(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, rows: Iterable[Row]
+    ) -> Row | None:
+        account = settings.account_key or ((await self._session_info(settings)).key if kind.show.row_filter else "")
+        return kind.find_row(target, rows, account)
+
+    async def _with_created_on(
+        self,
+        settings: ConnectionSettings,
+        source: CreationTime,
+        target: Target,
+        observation: Observation,
+        tag: QueryTag,
+    ) -> Observation:
+        query = source.query
+        details = {query.name: await self._executor.read(settings, query.build(target), tag)} if query else None
+        created_on = source.read(replace(observation, details=details))
+        return replace(observation, row={**observation.row, "created_on": created_on})
 
     async def _observe_details(
         self,
@@ -229,14 +251,14 @@ class SnowflakeClient:
         details: Collection[str],
     ) -> Observation:
         parameters: tuple[Row, ...] = ()
-        if kind.parameters:
+        if kind.show.parameters:
             parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
         results, broken = dict[str, tuple[Row, ...]](), ""
         for name in details:
             try:
-                results[name] = await self._executor.read(settings, kind.details[name](target), tag)
+                results[name] = await self._executor.read(settings, kind.build_query(name, target), tag)
             except SnowflakeError as error:
-                if error.number not in kind.broken_by:
+                if not kind.health or error.number not in kind.health.error_codes:
                     raise
                 broken = str(error)
         return replace(

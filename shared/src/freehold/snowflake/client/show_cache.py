@@ -68,10 +68,8 @@ class ShowScope:
 
 def enclosing_scope(kind: Kind, target: Target) -> ShowScope:
     """Return the scope of all objects of the kind in the target's container, or of a binding's list query."""
-    if kind.filling and target.binding:
-        listing = kind.filling.show(target.binding)
-        return ShowScope(listing.query, listing.column, paginated=False, filterable=False)
-    return ShowScope(kind.build_show_all(target), paginated=kind.shown_in_pages, filterable=kind.shown_by_name)
+    listing = kind.list_query(target)
+    return ShowScope(listing.query, listing.column, paginated=kind.show.paginated, filterable=kind.show.like)
 
 
 def should_cache(scope: ShowScope, requesters: int, rows: int | None) -> bool:

@@ -1,14 +1,290 @@
-"""Optional capabilities that a kind can declare."""
+"""The optional parts of a kind. A kind declares only the parts in which it differs from the defaults.
+
+Parts refer to spec fields by their manifest names, and to queries by their `Query` objects. Each part is checked when
+the kind is declared, so a mistake fails at import.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Set as AbstractSet
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Generic, TypeVar
 
+from freehold.api.reasons import Reason
 from freehold.base.identifiers import qualified
+from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, FieldReader, Observation, Row
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+
+S_contra = TypeVar("S_contra", bound=SnowflakeSpec, contravariant=True)
+
+
+@dataclass(frozen=True, slots=True)
+class Query:
+    """A detail query, which a deep observation runs in addition to SHOW and SHOW PARAMETERS.
+
+    Attributes:
+        name: Key of the result in `Observation.details`. Fields list this name in their `details`.
+        build: Builds the query for an object.
+    """
+
+    name: str
+    build: Callable[[Target], Sql]
+
+    def rows(self, observation: Observation) -> tuple[Row, ...]:
+        """Return the result, which is empty if the query was not run."""
+        return (observation.details or {}).get(self.name, ())
+
+
+DESCRIBE = Query(DESCRIBE_QUERY, Target.describe)
+"""`DESCRIBE <type> <name>`."""
+
+
+def query_names(queries: Iterable[Query]) -> frozenset[str]:
+    return frozenset(query.name for query in queries)
+
+
+@dataclass(frozen=True, slots=True)
+class Declared:
+    """The declarations of a kind that its parts may refer to.
+
+    Attributes:
+        fields: Manifest names of the spec fields.
+        queries: The detail queries.
+        parameters: The kind supports SHOW PARAMETERS.
+    """
+
+    fields: Collection[str]
+    queries: Collection[Query]
+    parameters: bool
+
+    def check_fields(self, member: str, names: Iterable[str]) -> Iterator[str]:
+        """Yield an error for each name that is not a spec field."""
+        for name in names:
+            if name not in self.fields:
+                yield f"{member}: the spec has no field {name!r}. Use one of: {', '.join(self.fields)}"
+
+    def check_queries(self, member: str, queries: Iterable[Query]) -> Iterator[str]:
+        """Yield an error for each query that the kind does not declare."""
+        for query in queries:
+            if query not in self.queries:
+                yield f"{member}: query {query.name!r} is not declared. Add it to the kind's queries"
+
+
+class Part:
+    """Base class of the parts that check themselves."""
+
+    def errors(self, declared: Declared, /) -> Iterator[str]:
+        """Yield each mistake in the part as `<member>: <problem>. <remedy>`."""
+        raise NotImplementedError
+
+
+# --- Parts of every kind ---
+
+
+@dataclass(frozen=True, kw_only=True)
+class Prerequisite(Part, Generic[S_contra]):
+    """An existing object that a new one is built on, such as the table of a stream. It is checked before CREATE.
+
+    Attributes:
+        kind: Name of that object's kind.
+        name: Returns that object's exact name parts, given the new object and its spec.
+        rejected_flags: SHOW columns of that object that prevent the CREATE if they are `Y`. Each has a description for
+            the message, such as "an event table".
+    """
+
+    kind: str
+    name: Callable[[Target, S_contra], tuple[str, ...]]
+    rejected_flags: Mapping[str, str]
+
+    def errors(self, _declared: Declared) -> Iterator[str]:
+        if not self.rejected_flags:
+            yield "rejected_flags: it is empty, so nothing is checked. Add a flag or remove the prerequisite"
+
+
+@dataclass(frozen=True, slots=True)
+class CurrentLogin:
+    """The login that Freehold is using.
+
+    Attributes:
+        user: Exact name of the user.
+        fingerprint: Fingerprint of the public key, or None if the login does not use a key pair.
+    """
+
+    user: str
+    fingerprint: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Lockout:
+    """Protection against updates that would lock Freehold out of the account.
+
+    Attributes:
+        breaks_login: Returns True if correcting the diff would make the login fail. The update is then not sent.
+        is_user: The objects are users. Only the current user's updates are checked, and no user that a ProviderConfig
+            logs in as is dropped.
+    """
+
+    breaks_login: Callable[[Target, FieldDiff, CurrentLogin], bool]
+    is_user: bool = False
+
+
+# --- Parts of an object kind ---
+
+
+@dataclass(frozen=True)
+class ObjectType:
+    """A type of Snowflake object. Several kinds can manage the same type.
+
+    Attributes:
+        keyword: The type in SQL, such as `FILE FORMAT`.
+        scope: The container of its objects.
+        plural: The type in SHOW. Defaults to the plural of `keyword`.
+        namespace: The type that it shares names with, such as `TABLE` for views. Defaults to `keyword`.
+        securable: The type in GRANT. Defaults to `keyword`.
+        creator_role: The only role that can create it, if no privilege allows that to other roles.
+    """
+
+    keyword: str
+    scope: Scope
+    plural: str = field(default="", kw_only=True)
+    namespace: str = field(default="", kw_only=True)
+    securable: str = field(default="", kw_only=True)
+    creator_role: str = field(default="", kw_only=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CreationTime:
+    """Source of the creation time, which proves ownership, for a type whose SHOW has no `created_on` column.
+
+    Attributes:
+        read: Returns the time from the SHOW row or the result of `query`, or None if the role cannot see it. The time
+            must be on Snowflake's clock, and must change only when the object is replaced.
+        query: Runs in every observation, including shallow ones.
+    """
+
+    read: Callable[[Observation], datetime | None]
+    query: Query | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShowOptions(Part):
+    """Options for observing an object with SHOW.
+
+    Attributes:
+        like: SHOW accepts LIKE. Otherwise all objects in the container are listed.
+        paginated: SHOW accepts LIMIT ... FROM.
+        history: SHOW ... HISTORY lists dropped objects during Time Travel, which proves that they were dropped.
+        parameters: SHOW PARAMETERS applies. A string replaces the object type in it, such as `TABLE`.
+        database_column: The column with the database name. Empty if there is none.
+        row_filter: Returns False for a row that has the right name but is not ours to manage, such as an inbound share
+            or another account's failover group. It receives the row and the current account as REGION.LOCATOR.
+        created_on: Replaces the `created_on` column.
+        required_privilege: Account privilege without which SHOW is empty, even for the owner.
+        required_columns: Columns that are blank only if the role cannot read the object.
+        proves_absence: A role that can see all objects gets a row for each one, so a missing row proves absence.
+    """
+
+    like: bool = True
+    paginated: bool = True
+    history: bool = False
+    parameters: bool | str = False
+    database_column: str = "database_name"
+    row_filter: Callable[[Row, str], bool] | None = None
+    created_on: CreationTime | None = None
+    required_privilege: str = ""
+    required_columns: AbstractSet[str] = frozenset()
+    proves_absence: bool = True
+
+    def errors(self, _declared: Declared) -> Iterator[str]:
+        if self.history and not self.like:
+            yield "history: dropped objects are looked up with LIKE. Remove history or like=False"
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatusOptions(Part):
+    """Options for the resource status.
+
+    Attributes:
+        volatile: SHOW columns that change by themselves. They are omitted from the status.
+        sensitive: SHOW columns and spec fields whose values a FieldExport must not copy to a ConfigMap.
+        outputs: Readers for values that Snowflake generates and users need, by their key in `status.outputs`. They can
+            read the SHOW row and the queries that fields require.
+    """
+
+    volatile: AbstractSet[str] = frozenset()
+    sensitive: AbstractSet[str] = frozenset()
+    outputs: Mapping[str, FieldReader] = field(default_factory=dict)
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        # A lowercase name may be a column, and columns are not declared anywhere.
+        yield from declared.check_fields("sensitive", (name for name in self.sensitive if not name.islower()))
+
+
+@dataclass(frozen=True, kw_only=True)
+class CreateOptions(Part, Generic[S_contra]):
+    """Options for CREATE.
+
+    Attributes:
+        modifier: Returns the keywords between CREATE and the object type, or None.
+        after_name: Keywords that always precede the properties, such as `LANGUAGE PYTHON`.
+        before_properties: Keywords that precede the properties if there are any, such as `WITH`.
+        post_create: Returns steps to run right after CREATE. They are not retried in a later reconcile.
+        initial_row: SHOW columns of a new object, as needed to plan the fields that CREATE cannot set.
+        unique_fields: Fields other than the name that must be unique, so they can also cause "already exists".
+    """
+
+    modifier: Callable[[S_contra], Sql | None] = lambda _spec: None
+    after_name: str = ""
+    before_properties: str = ""
+    post_create: Callable[[Target, S_contra], tuple[Step, ...]] | None = None
+    initial_row: Row = field(default_factory=dict)
+    unique_fields: tuple[str, ...] = ()
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("unique_fields", self.unique_fields)
+
+
+StepRewriter = Callable[[Target, Observation, tuple[FieldDiff, ...], tuple[Step, ...]], tuple[Step, ...]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AlterOptions(Part, Generic[S_contra]):
+    """Options for updates.
+
+    Attributes:
+        separator: Separates the assignments after SET.
+        create_or_alter: CREATE OR ALTER exists, and resets only properties and parameters that a deep observation reads.
+            This is not true of tables, where it also drops columns.
+        only: The only fields that can be altered. Changing another one requires recreation. None means no limit.
+        set_together: For a field, the fields that are sent with it whenever it changes, if the spec sets them.
+        discriminator: The field that determines which other fields are allowed. If it changes, fields are reset before
+            it and set after it.
+        inapplicable: Returns the fields that an object with this spec does not have. Snowflake removes them itself and
+            rejects their reset.
+        rewrite: Reorders or replaces the planned steps. It receives the object, its observation, the diffs and the
+            steps. Suspension is added afterwards.
+    """
+
+    separator: str = ", "
+    create_or_alter: bool = False
+    only: AbstractSet[str] | None = None
+    set_together: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    discriminator: str = ""
+    inapplicable: Callable[[S_contra], Collection[str]] = lambda _spec: ()
+    rewrite: StepRewriter | None = None
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("only", self.only or ())
+        yield from declared.check_fields("discriminator", filter(None, [self.discriminator]))
+        for name, others in self.set_together.items():
+            yield from declared.check_fields("set_together", (name, *others))
 
 
 def _qualified_name(row: Row) -> str:
@@ -37,3 +313,222 @@ class DropBlocker:
     enforced_by_snowflake: bool = False
     complete: bool = False
     forceable: bool = True
+
+
+@dataclass(frozen=True, kw_only=True)
+class Detach:
+    """Removal of attachments that make Snowflake reject the DROP, such as the masking policies of a tag.
+
+    Attributes:
+        field: The field that declares the attachments. Nothing is queried unless it has been applied.
+        query: Lists the attachments.
+        plan: Returns the steps, given the object, the result of `query` and the tracked names.
+    """
+
+    field: str
+    query: Query
+    plan: Callable[[Target, tuple[Row, ...], Collection[str]], DetachPlan]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DropOptions(Part):
+    """Options for DROP.
+
+    Attributes:
+        blockers: Checks for contents and dependents that block the DROP.
+        safe_clause: Keywords that end a normal DROP, such as `RESTRICT`.
+        force_clause: Keywords that end the DROP instead if `freehold.dev/force-destroy` is set, such as `FORCE`.
+        detach: Removes attachments before the DROP.
+        veto: Returns the reason an owned object must not be dropped, even by force, or None. It receives a deep
+            observation with all queries of the kind.
+    """
+
+    blockers: tuple[DropBlocker, ...] = ()
+    safe_clause: str = ""
+    force_clause: str = ""
+    detach: Detach | None = None
+    veto: Callable[[Observation], str | None] | None = None
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        if self.detach:
+            yield from declared.check_fields("detach.field", [self.detach.field])
+            yield from declared.check_queries("detach.query", [self.detach.query])
+
+
+def _always_adoptable(_observation: Observation) -> None:
+    return None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Adoption(Part):
+    """Rules for adopting an existing object.
+
+    Attributes:
+        check: Returns the reason the object cannot be adopted, such as being of another kind, or None.
+        queries: The queries that `check` reads.
+        builtin_names: Exact names that Snowflake creates itself. They are adopted regardless of the adoption policy.
+    """
+
+    check: Callable[[Observation], str | None] = _always_adoptable
+    queries: tuple[Query, ...] = ()
+    builtin_names: AbstractSet[str] = frozenset()
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_queries("queries", self.queries)
+        if self.queries and self.check is _always_adoptable:
+            yield "queries: no check reads them. Add check or remove queries"
+
+
+@dataclass(frozen=True, slots=True)
+class Unmanageable:
+    """The object must no longer be changed, such as a promoted replica. This takes precedence over any diff.
+
+    Attributes:
+        message: Follows the object's name in the condition.
+    """
+
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Broken:
+    """The object does not work, such as a stale stream. Updates are sent first, and force-new replaces the object.
+
+    Attributes:
+        message: The cause, as a complete clause.
+    """
+
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Pending:
+    """The object is not usable yet. This is reported only if it matches the spec, and the reconcile is retried.
+
+    Attributes:
+        message: Follows the object's name in the condition.
+        reason: Reason of the Ready condition.
+    """
+
+    message: str
+    reason: Reason = Reason.DEPENDENCY_NOT_READY
+
+
+@dataclass(frozen=True, kw_only=True)
+class Health(Part):
+    """A health check for an object that we own.
+
+    Attributes:
+        check: Returns the problem, or None if the object is healthy. It also receives shallow observations.
+        queries: The queries that `check` reads. If there are any, every update is preceded by a deep observation.
+        error_codes: Snowflake errors of detail queries which mean that the object is broken. The message is then stored
+            in `Observation.broken` instead of being raised.
+    """
+
+    check: Callable[[Observation], Unmanageable | Broken | Pending | None]
+    queries: tuple[Query, ...] = ()
+    error_codes: AbstractSet[int] = frozenset()
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_queries("queries", self.queries)
+        if self.error_codes and not declared.queries:
+            yield "error_codes: the kind has no query that could fail. Add one to the kind's queries"
+
+
+# --- Parts of a binding kind ---
+
+
+@dataclass(frozen=True, slots=True)
+class ListQuery:
+    """A query that lists many bindings.
+
+    Attributes:
+        query: The SHOW or SELECT statement.
+        column: Column by which rows are indexed.
+        names: Values that the column may have for the requested binding.
+        complete: A missing row proves that the binding is absent, whichever role runs the query. SHOW GRANTS ON and OF
+            fail if the role cannot see the object or role, but SHOW GRANTS TO silently omits such rows (SHOW GRANTS,
+            "Usage notes", in the Snowflake documentation).
+    """
+
+    query: Sql
+    column: str
+    names: tuple[str, ...]
+    complete: bool = True
+
+
+def merge_into_oldest(rows: Sequence[Row]) -> Row:
+    """Merge duplicate rows into the oldest one, listing all grantors in `granted_by`."""
+    oldest_row = min(rows, key=lambda row: row["created_on"])  # type: ignore[arg-type,return-value]
+    if len(rows) == 1:
+        return oldest_row
+    grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
+    return {**oldest_row, "granted_by": ", ".join(grantors)}
+
+
+@dataclass(frozen=True, kw_only=True)
+class BindingStatements(Part, Generic[S_contra]):
+    """Statements that list, bind and unbind a binding. They take the place of SHOW, CREATE, ALTER and DROP.
+
+    Attributes:
+        list_query: Returns the query whose result includes the binding.
+        matches: Returns True if a row of that query describes the binding.
+        bind: Builds the statement that sets the binding.
+        unbind: Builds the statement that removes the binding. The flag allows it to remove dependents as well. None
+            means that the binding can only be replaced, so it stays when the resource is deleted.
+        rebind: Builds the statement that changes the binding's value. Without it, the fields' own statements are used.
+        value_fields: The fields that make up the value, if rows have no creation time. The binding is then ours as long
+            as it has the value that we set.
+        merge_rows: Combines several rows of one binding.
+        unbind_target: Returns the binding as `unbind` must name it, given its row.
+        permission_hint: Returns the remedy for a permission error of `bind`. Empty means the general remedy.
+        is_grant: `bind` is a GRANT, which Snowflake may accept without executing it.
+    """
+
+    list_query: Callable[[Binding], ListQuery]
+    matches: Callable[[Binding, Row], bool]
+    bind: Callable[[Binding, S_contra], Sql]
+    unbind: Callable[[Binding, bool], Sql | None]
+    rebind: Callable[[Binding, S_contra], Sql] | None = None
+    value_fields: tuple[str, ...] = ()
+    merge_rows: Callable[[Sequence[Row]], Row] = merge_into_oldest
+    unbind_target: Callable[[Binding, Row], Binding] = lambda binding, _row: binding
+    permission_hint: Callable[[Binding], str] = lambda _binding: ""
+    is_grant: bool = False
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("value_fields", self.value_fields)
+        if self.rebind and not self.value_fields:
+            yield "rebind: the binding has no value to change. Add value_fields or remove rebind"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Transfer(Part, Generic[S_contra]):
+    """Behavior of a binding that transfers the ownership of an object.
+
+    Attributes:
+        target: Returns the type and name of the transferred object, or None if there is none yet. The resource that
+            manages the object must record its proof of ownership before the transfer.
+        new_owner: Returns the account role that receives the object, or None if it is not an account role.
+        already_ours: Returns True if the row names the given role, which is ours, as the owner. The transfer is then
+            allowed regardless of the adoption policy.
+        deletion_spec: The part of the spec that is parsed while the resource is being deleted.
+        reverts_on_delete: Returns True if deleting the resource transfers the object back. It must accept an instance
+            of `deletion_spec`.
+        revert_spec: Returns the spec that transfers the object to the given role.
+    """
+
+    target: Callable[[Binding], tuple[str, Name] | None]
+    new_owner: Callable[[S_contra], str | None]
+    already_ours: Callable[[Row, str], bool]
+    deletion_spec: type[SnowflakeSpec]
+    reverts_on_delete: Callable[[Any], bool]
+    revert_spec: Callable[[str], SnowflakeSpec]
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("deletion_spec", manifest_names(self.deletion_spec))
+
+
+def manifest_names(spec: type[SnowflakeSpec]) -> tuple[str, ...]:
+    """Return the manifest names of all fields of a spec."""
+    return tuple(info.alias or name for name, info in spec.model_fields.items())

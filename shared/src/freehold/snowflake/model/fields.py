@@ -216,6 +216,7 @@ def ref(
     container_fields: tuple[str, ...] = (),
     weak: bool = False,
     same_schema: bool = False,
+    warn_on_drop: bool = False,
     **constraints: Unpack[Constraints],
 ) -> Any:
     """Declare a reference to another resource, or a list of references, as an alternative to a plain name.
@@ -227,7 +228,12 @@ def ref(
         parent: The reference names the object's container and is therefore part of its identity.
     """
     target = ReferenceTarget(
-        kind=kind, qualified=qualified, container_fields=container_fields, weak=weak, same_schema=same_schema
+        kind=kind,
+        qualified=qualified,
+        container_fields=container_fields,
+        weak=weak,
+        same_schema=same_schema,
+        warn_on_drop=warn_on_drop,
     )
     change = Change.IDENTITY if parent else Change.ALTER
     return declare(Property(reference=target, resolves_to=resolves_to, change=change), constraints)

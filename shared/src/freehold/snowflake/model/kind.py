@@ -1,13 +1,19 @@
-"""Declaration of a Snowflake kind, from which its CRD, documentation, RBAC, SQL and drift detection are derived."""
+"""Declaration of a Snowflake kind, from which its CRD, documentation, RBAC, SQL and drift detection are derived.
+
+Declare an `ObjectKind` for an object that has CREATE, SHOW and DROP, and a `BindingKind` for a grant or an attachment.
+All other code uses only `Kind`. The optional parts are in `capabilities` and `suspension`.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime, timedelta
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
+from datetime import timedelta
 from functools import cached_property
-from typing import Any
+from typing import Any, ClassVar, Generic, TypeVar
 
+from freehold.api.reasons import Reason
 from freehold.api.resource import (
     AGE,
     MESSAGE,
@@ -29,155 +35,133 @@ from freehold.base.identifiers import InvalidName, quote, validate_name
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.base.text import truncate_middle
-from freehold.snowflake.model import observation
-from freehold.snowflake.model.capabilities import DropBlocker
-from freehold.snowflake.model.observation import FieldReader, Observation, Row
-from freehold.snowflake.model.property import KEEP, Change, SpecField, Target, spec_fields
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    BindingStatements,
+    CreateOptions,
+    Declared,
+    DropOptions,
+    Health,
+    ListQuery,
+    Lockout,
+    ObjectType,
+    Part,
+    Prerequisite,
+    Query,
+    ShowOptions,
+    StatusOptions,
+    Transfer,
+    manifest_names,
+    query_names,
+)
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Row, parse_argument_types
+from freehold.snowflake.model.property import (
+    KEEP,
+    Change,
+    ClausePosition,
+    SpecField,
+    Target,
+    spec_fields,
+)
 from freehold.snowflake.model.references import (
     BindingsResolver,
+    NamedKind,
     NamePartsResolver,
     NamesResolver,
     Scope,
     resolve_container,
 )
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
-from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+from freehold.snowflake.model.suspension import Suspension
 from freehold.snowflake.sql.datatypes import InvalidDataType, signature
 
-NO_TIMESTAMP = datetime(1, 1, 1, tzinfo=UTC)
-"""Placeholder creation time for bindings that have no timestamp in Snowflake."""
+MAX_STATUS_VALUE_BYTES = 1024
+"""Maximum size of a SHOW value in the status, in bytes. A long comment is already in the spec."""
+
+SESSION_COLUMNS = frozenset({"is_default", "is_current"})
+"""Columns that describe the querying session instead of the object."""
+
+S = TypeVar("S", bound=SnowflakeSpec)
 
 
-@dataclass(frozen=True, slots=True)
-class ListQuery:
-    """A query that lists many bindings.
+class InvalidKind(TypeError):
+    """The declaration of a kind is inconsistent."""
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class Kind(ABC):
+    """A Snowflake resource kind.
 
     Attributes:
-        column: Column by which rows are indexed.
-        names: Values that the column may have for the requested binding.
-        complete: A missing row proves that the binding is absent, whichever role runs the query. SHOW GRANTS ON and OF
-            fail if the role cannot see the object or role, but SHOW GRANTS TO silently omits such rows (SHOW GRANTS,
-            "Usage notes", in the Snowflake documentation).
+        spec: The spec model. It is named `<Kind>Spec`, and its docstring describes the kind.
+        domain: The controller that reconciles the kind.
+        short_names: Short names for kubectl.
+        rules: CEL rules that involve several fields.
+        privileges: Account privileges needed in addition to the one to create the object. Each names the fields that
+            need it, or is empty if it is always needed.
+        validate: Returns the validation errors that no single field can detect.
+        warnings: Returns warnings about a spec that is valid but probably unintended.
+        queries: The detail queries. Each runs only while a field or a part needs it.
+        write_only: Values that CREATE sets and no query returns, by manifest path. Each has a function that reads its
+            canonical form from the spec, and the default for None. A change requires recreation.
+        prerequisite: Checks the object that a new one is built on.
+        lockout: Blocks updates that would lock Freehold out.
+
+    Raises:
+        InvalidKind: A member names an unknown field or query, or requires another member.
     """
-
-    query: Sql
-    column: str
-    names: tuple[str, ...]
-    complete: bool = True
-
-
-def merge_into_oldest(rows: Sequence[Row]) -> Row:
-    """Merge duplicate rows into the oldest one, listing all grantors in `format_grantors`."""
-    oldest_row = min(rows, key=lambda row: row["created_on"])  # type: ignore[arg-type,return-value]
-    if len(rows) == 1:
-        return oldest_row
-    grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
-    return {**oldest_row, "granted_by": ", ".join(grantors)}
-
-
-@dataclass(frozen=True)
-class BindingStatements:
-    """Statements that list, bind and unbind a binding. They replace SHOW ... LIKE, CREATE and DROP."""
-
-    show: Callable[[Binding], ListQuery]
-    fills: Callable[[Binding, Row], bool]
-    fill: Callable[[Binding, Any], Sql]
-    empty: Callable[[Binding, bool], Sql | None]
-    value: tuple[str, ...] = ()
-    refill: Callable[[Binding, Any], Sql] | None = None
-    merge: Callable[[Sequence[Row]], Row] = merge_into_oldest
-    named: Callable[[Binding, Row], Binding] = lambda binding, _row: binding
-    refused: Callable[[Binding], str] = lambda _slot: ""
-    free: Callable[[Row, str], bool] = lambda _row, _role: False
-    granted: bool = False
-    takes_back: Callable[[Any], bool] = lambda _spec: False
-    taken_back: Callable[[str], Any] = lambda _role: None
-
-    def find_row(self, binding: Binding, rows: Iterable[Row]) -> Row | None:
-        """Return the row of the binding, or None if it is unbound."""
-        matching = [row for row in rows if self.fills(binding, row)]
-        if self.value:
-            matching = [{**row, "created_on": NO_TIMESTAMP} for row in matching]
-        return self.merge(matching) if matching else None
-
-
-AlterRewriter = Callable[[Target, Observation, tuple[FieldDiff, ...], tuple[Step, ...]], tuple[Step, ...]]
-"""Hook that rewrites an update plan: (target, observation, diffs, planned steps) -> steps to run."""
-
-
-@dataclass(frozen=True)
-class Kind:
-    """A Snowflake resource kind and the metadata needed to manage its objects or bindings."""
 
     spec: type[SnowflakeSpec]
     domain: Domain
-    object_type: str
-    level: Scope
-    holds_data: bool
     short_names: tuple[str, ...] = ()
-    history: bool = False
-    shown_to_all_seeing: bool = True
-    shown_by_name: bool = True
-    shown_in_pages: bool = True
-    shown_with: str = ""
-    shown_among: Callable[[Row], bool] = lambda _row: True
-    namespace_class: str = ""
-    shown_as: str = ""
-    securable: str = ""
-    database_column: str = "database_name"
-    arguments: Callable[[Any], Sequence[str]] | None = None
-    slots: Callable[[Any, str, Mapping[str, Kind]], BindingsResolver] | None = None
-    ending: type[SnowflakeSpec] = SnowflakeSpec
-    filling: BindingStatements | None = None
-    privileges: Mapping[str, str] = field(default_factory=dict)
-    created_by: str = ""
-    moves: Callable[[Binding], tuple[str, Name] | None] = lambda _slot: None
-    recipients: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
-    parameters: bool = False
-    create_or_alter: bool = False
-    separator: str = ", "
     rules: tuple[Rule, ...] = ()
-    volatile: frozenset[str] = frozenset()
-    sensitive: frozenset[str] = frozenset()
-    always_shown: frozenset[str] = frozenset()
-    details: Mapping[str, Callable[[Target], Sql]] = field(default_factory=dict)
-    alterable: frozenset[str] | None = None
-    unseen: Mapping[str, tuple[Callable[[Any], object], object]] = field(default_factory=dict)
-    outputs: Mapping[str, FieldReader] = field(default_factory=dict)
-    create_words: str = ""
-    introduction: str = ""
-    create_prefix: Callable[[Any], Sql | None] | None = None
-    companions: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    discriminator: str = ""
-    void: Callable[[Any], Collection[str]] = lambda _spec: ()
-    around_alter: AlterRewriter | None = None
-    around_drop: Callable[[Target, tuple[Row, ...]], tuple[Step, ...]] | None = None
-    resume: Callable[[Target], Sql] | None = None
-    runs_with: Callable[[Target, tuple[Row, ...]], tuple[str, ...]] | None = None
-    tied: Callable[[Target, tuple[Row, ...]], str] = lambda _target, _rows: ""
-    cleared: str = ""
-    clear: Callable[[Target, tuple[Row, ...], Collection[str]], DetachPlan] | None = None
-    surroundings: str = ""
-    foundation: Callable[[Target, Any], tuple[str, tuple[str, ...]]] | None = None
-    unfit: Mapping[str, str] = field(default_factory=dict)
-    after_create: Callable[[Target, Any], tuple[Step, ...]] | None = None
-    newborn: Row = field(default_factory=dict)
-    content: tuple[DropBlocker, ...] = ()
-    needs: Mapping[str, Callable[[Any], Collection[tuple[str, ...]]]] = field(default_factory=dict)
-    statement_limit: timedelta | None = None
-    restricts: bool = False
-    adoptable: Callable[[Observation], str | None] = lambda _observation: None
-    adoption_details: frozenset[str] = frozenset()
-    unready: Callable[[Observation], str | None] = lambda _observation: None
-    adopts: frozenset[str] = frozenset()
-    broken_by: frozenset[int] = frozenset()
-    ailment: Callable[[Observation], str | None] = lambda _observation: None
-    disowned: Callable[[Observation], str | None] | None = None
-    spared: Callable[[Observation], str | None] | None = None
-    also_unique: tuple[str, ...] = ()
-    locks_out: Callable[[FieldDiff, str | None], bool] | None = None
-    faults: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
-    advice: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
+    privileges: Mapping[str, str] = field(default_factory=dict)
+    validate: Callable[[Any], Iterable[str]]
+    warnings: Callable[[Any], Iterable[str]]
+    queries: tuple[Query, ...] = ()
+    write_only: Mapping[str, tuple[Callable[[Any], object], object]]
+    prerequisite: Prerequisite[Any] | None
+    lockout: Lockout | None = None
+
+    has_bindings: ClassVar[bool] = False
+    """True if a resource manages bindings instead of one object."""
+
+    # Only one of the subclasses accepts each of these. The other keeps the default, so callers need no type test.
+    holds_data: bool = field(default=False, init=False)
+    signature: Callable[[Any], Sequence[str]] | None = field(default=None, init=False)
+    statement_timeout: timedelta | None = field(default=None, init=False)
+    show: ShowOptions = field(default=ShowOptions(like=False, paginated=False, database_column=""), init=False)
+    status: StatusOptions = field(default_factory=StatusOptions, init=False)
+    create: CreateOptions[Any] = field(default_factory=CreateOptions, init=False)
+    alter: AlterOptions[Any] = field(default_factory=AlterOptions, init=False)
+    drop: DropOptions = field(default_factory=DropOptions, init=False)
+    adoption: Adoption = field(default_factory=Adoption, init=False)
+    health: Health | None = field(default=None, init=False)
+    suspension: Suspension | None = field(default=None, init=False)
+    transfer: Transfer[Any] | None = field(default=None, init=False)
+
+    def __post_init__(self) -> None:
+        declared = Declared(manifest_names(self.spec), self.queries, bool(self.show.parameters))
+        if errors := list(self._errors(declared)):
+            raise InvalidKind("\n".join(f"kind {self.name}: {error}." for error in errors))
+
+    def _errors(self, declared: Declared) -> Iterator[str]:
+        for member in fields(self):
+            if isinstance(part := getattr(self, member.name), Part):
+                yield from (f"{member.name}.{error}" for error in part.errors(declared))
+        yield from declared.check_fields("write_only", (path.partition(".")[0] for path in self.write_only))
+        if len(self.query_names) != len(self.queries):
+            yield "queries: two queries have the same name. Rename one"
+        for each in (
+            each
+            for outer in self.fields
+            for each in (outer, *(outer.property.items.attributes if outer.property.items else ()))
+        ):
+            for name in sorted(set(each.property.details) - self.query_names):
+                yield f"queries: field {each.name} needs the query {name!r}. Add it"
+
+    # --- Names ---
 
     @property
     def name(self) -> str:
@@ -185,18 +169,65 @@ class Kind:
         return self.spec.__name__.removesuffix("Spec")
 
     @property
+    @abstractmethod
+    def object_type(self) -> str:
+        """The type in SQL, or the namespace of a binding."""
+
+    @property
     def object_class(self) -> str:
         """The namespace class used in this kind's identities."""
-        return self.namespace_class or self.object_type
+        return self.object_type
+
+    @property
+    def securable(self) -> str:
+        """The type in GRANT."""
+        return self.object_type
+
+    @property
+    def scope(self) -> Scope:
+        """The container of the objects. Bindings belong to the account."""
+        return Scope.ACCOUNT
+
+    def target(self, parts: tuple[str, ...]) -> Target:
+        """Return the target for an object that has no argument types."""
+        return Target(self.object_type, parts)
+
+    def target_for(self, name: Name | Binding) -> Target:
+        """Return the target for the name or binding of an identity."""
+        if isinstance(name, Binding):
+            return Target(self.object_type, (), binding=name)
+        return Target(self.object_type, name.parts, name.arguments)
+
+    @abstractmethod
+    def resolve_names(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
+        """Resolve the object name, or the bindings, that a resource manages.
+
+        Raises:
+            InvalidName: The name or binding is not valid in Snowflake.
+        """
+
+    def resolve_name_parts(
+        self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, NamedKind]
+    ) -> NamePartsResolver:
+        """Resolve the object's name parts. Referenced resources do not have to be ready.
+
+        Raises:
+            InvalidName: A part is not a valid Snowflake name.
+        """
+        name = validate_name(str(spec.name))  # type: ignore[attr-defined]  # every object kind has a name
+        container = yield from resolve_container(spec, namespace, kinds, depth=self.scope.value - 1)
+        return (*container, name)
+
+    # --- The Kubernetes resource ---
 
     @cached_property
     def resource(self) -> Resource:
         """The Kubernetes resource definition."""
+        database_column = self.show.database_column
         parents = (
-            PrinterColumn("DATABASE", f".status.showOutput.{self.database_column}"),
+            PrinterColumn("DATABASE", f".status.showOutput.{database_column}"),
             PrinterColumn("SCHEMA", ".status.showOutput.schema_name"),
-        )[: self.level.value - 1 if self.database_column else 0]
-        use_fqn = self.slots or not self.database_column
+        )[: self.scope.value - 1 if database_column else 0]
         return Resource(
             path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name.lower()), self.name),
             spec=self.spec,
@@ -205,7 +236,7 @@ class Kind:
             columns=(
                 READY,
                 SYNCED,
-                PrinterColumn("SNOWFLAKE-NAME", ".status.fullyQualifiedName" if use_fqn else ".spec.name"),
+                PrinterColumn("SNOWFLAKE-NAME", ".spec.name" if database_column else ".status.fullyQualifiedName"),
                 *parents,
                 PROVIDER,
                 REASON,
@@ -218,135 +249,412 @@ class Kind:
 
     @cached_property
     def fields(self) -> tuple[SpecField, ...]:
-        """The declared fields, with those outside `alterable` marked as requiring recreation."""
-        declared = spec_fields(self.spec)
-        if self.alterable is None:
-            return declared
-        return tuple(each if each.attribute in self.alterable else _as_recreate_only(each) for each in declared)
-
-    @cached_property
-    def needs_create_or_alter(self) -> bool:
-        """True if some field can be changed only by CREATE OR ALTER."""
-        return any(each.property.change is Change.CREATE_OR_ALTER for each in self.fields)
-
-    def reverts_on_delete(self, spec: SnowflakeSpec) -> bool:
-        """Return True if deleting the resource transfers ownership back to our role."""
-        return self.filling is not None and self.filling.takes_back(spec)
-
-    def target(self, parts: tuple[str, ...]) -> Target:
-        """Return the target for an object that has no argument types."""
-        return Target(self.object_type, parts)
-
-    def target_for(self, name: Name | Binding) -> Target:
-        """Return the target for the name or binding of an identity."""
-        if isinstance(name, Binding):
-            return Target(self.object_type, (), binding=name)
-        return Target(self.object_type, name.parts, name.arguments)
-
-    def resolve_names(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
-        """Resolve the object name, or the bindings, that a resource manages.
-
-        Raises:
-            InvalidName: The name or binding is not valid in Snowflake.
-        """
-        if self.slots:
-            return (yield from self.slots(spec, namespace, kinds))
-        parts = yield from self.resolve_name_parts(spec, namespace, kinds)
-        try:
-            return (Name(parts, signature(self.arguments(spec)) if self.arguments else None),)
-        except InvalidDataType as error:
-            raise InvalidName(str(error)) from error
-
-    def resolve_name_parts(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> NamePartsResolver:
-        """Resolve the object's name parts. Referenced resources do not have to be ready.
-
-        Raises:
-            InvalidName: A part is not a valid Snowflake name.
-        """
-        name = validate_name(str(spec.name))  # type: ignore[attr-defined]  # every object kind has a name
-        container = yield from resolve_container(spec, namespace, kinds, depth=self.level.value - 1)
-        return (*container, name)
-
-    def build_show(self, target: Target, *, history: bool = False) -> Sql:
-        """Build the SHOW statement for one object or binding. With `history`, it includes dropped objects.
-
-        LIKE is a case-insensitive pattern, so use `find_row` to select the exact row.
-        """
-        if self.filling and target.binding:
-            return self.filling.show(target.binding).query
-        if not self.shown_by_name:
-            return self.build_show_all(target)
-        query = sql.sql(
-            "SHOW {types}{history} LIKE {pattern}",
-            types=self._plural_type,
-            history=sql.keywords(" HISTORY" if history else ""),
-            pattern=sql.like(target.parts[-1]),
-        )
-        return self._in_container(query, target)
-
-    def build_show_all(self, target: Target) -> Sql:
-        """Build the SHOW statement for all objects of this kind in the target's container."""
-        return self._in_container(sql.sql("SHOW {types}", types=self._plural_type), target)
+        """The declared fields, with those outside `alter.only` marked as requiring recreation."""
+        only = self.alter.only
+        return tuple(each if only is None or each.name in only else _recreated(each) for each in spec_fields(self.spec))
 
     @property
-    def _plural_type(self) -> Sql:
-        return sql.keywords(self.shown_as or plural(self.object_type))
-
-    def _in_container(self, query: Sql, target: Target) -> Sql:
-        if self.level is Scope.ACCOUNT:
-            return query
-        return sql.sql("{shown} IN {container}", shown=query, container=self.container_clause(target))
-
-    def container_clause(self, target: Target) -> Sql:
-        """Return `ACCOUNT`, `DATABASE <name>` or `SCHEMA <name>` for the target's container."""
-        scope = sql.keywords(self.level.name)
-        return scope if self.level is Scope.ACCOUNT else sql.join((scope, sql.identifier(*target.parts[:-1])))
-
-    def lookup_keys(self, target: Target) -> tuple[str, ...]:
-        """Return the values that the SHOW index column may have for the target.
-
-        For an object this is its unqualified name. For a binding the list query defines the values.
-        """
-        if self.filling and target.binding:
-            return self.filling.show(target.binding).names
-        return target.parts[-1:]
-
-    def find_row(self, target: Target, rows: Iterable[Row]) -> Row | None:
-        """Return the SHOW row of exactly this object or binding, or None."""
-        if self.filling and target.binding:
-            return self.filling.find_row(target.binding, rows)
-        return next((row for row in rows if self.matches_row(target, row)), None)
-
-    def matches_row(self, target: Target, row: Row) -> bool:
-        """Return True if the SHOW row describes exactly this object."""
-        columns = (self.database_column, "schema_name")[: self.level.value - 1]
-        expected = dict(zip(columns, target.parts[:-1], strict=True))
-        if row.get("name") != target.parts[-1] or not all(row.get(c, v) in (v, quote(v)) for c, v in expected.items()):
-            return False
-        return self.shown_among(row) and target.arguments in (None, observation.parse_argument_types(row))
-
-    def unreadable_reason(self, row: Row) -> str:
-        """Return a message if the row is blank because the role cannot read the object, or an empty string."""
-        blank = any(row.get(column) in (None, "") for column in self.always_shown)
-        return f"SHOW leaves {' and '.join(sorted(self.always_shown))} blank" if blank else ""
-
-    def build_show_parameters(self, target: Target) -> Sql:
-        """Build the SHOW PARAMETERS statement for one object."""
-        return sql.sql("SHOW PARAMETERS IN {type} {name}", type=target.type, name=target.name)
+    def deletion_spec(self) -> type[SnowflakeSpec]:
+        """The part of the spec that is parsed while the resource is being deleted."""
+        return self.transfer.deletion_spec if self.transfer else SnowflakeSpec
 
     def status_columns(self, row: Row) -> dict[str, str]:
         """Return the non-volatile SHOW columns as strings, for the resource status."""
         return {
             key: truncate_middle(str(value), MAX_STATUS_VALUE_BYTES)
             for key, value in sorted(row.items())
-            if key not in self.volatile and key not in SESSION_COLUMNS and value not in (None, "", NO_TIMESTAMP)
+            if key not in self.status.volatile and key not in SESSION_COLUMNS and value not in (None, "", NO_TIMESTAMP)
         }
 
+    # --- Observation ---
 
-def _as_recreate_only(field: SpecField) -> SpecField:
+    @abstractmethod
+    def build_show(self, target: Target, *, history: bool = False) -> Sql:
+        """Build the query for one object or binding. With `history`, it includes dropped objects.
+
+        The result may have other rows, so use `find_row` to select the exact one.
+        """
+
+    @abstractmethod
+    def list_query(self, target: Target) -> ListQuery:
+        """Return the query that lists the target together with its neighbors, such as all tables of its schema."""
+
+    @abstractmethod
+    def matches_row(self, target: Target, row: Row) -> bool:
+        """Return True if the row has exactly the name of this object or binding."""
+
+    @abstractmethod
+    def find_row(self, target: Target, rows: Iterable[Row], account: str = "") -> Row | None:
+        """Return the row of exactly this object or binding, or None. `account` is passed to `show.row_filter`."""
+
+    def build_show_parameters(self, target: Target) -> Sql:
+        """Build the SHOW PARAMETERS statement for one object."""
+        return sql.sql("SHOW PARAMETERS IN {type} {name}", type=sql.keywords(self.parameter_level), name=target.name)
+
+    @property
+    def parameter_level(self) -> str:
+        """The type in SHOW PARAMETERS, and in its `level` column for a parameter that is set on the object."""
+        return self.show.parameters if isinstance(self.show.parameters, str) else self.object_type
+
+    def unreadable_reason(self, row: Row) -> str:
+        """Return a message if the row is blank because the role cannot read the object, or an empty string."""
+        blank = any(row.get(column) in (None, "") for column in self.show.required_columns)
+        return f"SHOW leaves {' and '.join(sorted(self.show.required_columns))} blank" if blank else ""
+
+    @cached_property
+    def query_names(self) -> frozenset[str]:
+        return query_names(self.queries)
+
+    def build_query(self, name: str, target: Target) -> Sql:
+        """Build the detail query with the given name."""
+        return next(query for query in self.queries if query.name == name).build(target)
+
+    @cached_property
+    def update_queries(self) -> frozenset[str]:
+        """Names of the queries that the health check and the suspension read to plan an update."""
+        queries = self.health.queries if self.health else ()
+        if (suspension := self.suspension) and suspension.needed_for:
+            queries += (suspension.graph.query,) if suspension.graph else suspension.queries
+        return query_names(queries)
+
+    @property
+    def needs_deep_observation(self) -> bool:
+        """True if an update must not be planned from the SHOW row alone."""
+        suspension = self.suspension
+        return bool(self.update_queries or (suspension and suspension.needed_for and suspension.uses_parameters))
+
+    @property
+    def has_graph(self) -> bool:
+        """True if changing one object can suspend others in its schema."""
+        return self.suspension is not None and self.suspension.graph is not None
+
+    @property
+    def value_fields(self) -> tuple[SpecField, ...]:
+        """The fields whose values prove ownership in place of a creation time."""
+        return ()
+
+    # --- Statements ---
+
+    @abstractmethod
+    def build_create(self, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
+        """Build the CREATE statement, or the bind statement for a binding.
+
+        OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
+
+        Args:
+            or_alter: Build CREATE OR ALTER, to update an object that we already own.
+
+        Raises:
+            InvalidName: A field contains an invalid name.
+        """
+
+    def build_rebind(self, _target: Target, _spec: SnowflakeSpec, /) -> Sql | None:
+        """Build the one statement that corrects all diffs. Return None if the fields' own statements are used."""
+        return None
+
+    @abstractmethod
+    def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
+        """Build the DROP statement, or the unbind statement for a binding.
+
+        IF EXISTS is never used, because its success proves nothing.
+
+        Args:
+            row: The SHOW row. May be None for a binding that is unbound regardless of its value.
+            force: Allow the statement to change dependent objects.
+
+        Raises:
+            ValueError: `can_drop` is False.
+        """
+
+    def can_drop(self, _target: Target, /) -> bool:
+        """Return False for a binding that can only be replaced, such as the ownership of an object."""
+        return True
+
+    @cached_property
+    def needs_create_or_alter(self) -> bool:
+        """True if some field can be changed only by CREATE OR ALTER."""
+        return any(each.property.change is Change.CREATE_OR_ALTER for each in self.fields)
+
+    @property
+    def create_privilege(self) -> str | None:
+        """The privilege on the container that allows creating an object, or None if there is no such privilege."""
+        return None
+
+    @abstractmethod
+    def permission_hint(self, target: Target, role: str, message: str) -> str:
+        """Return the remedy for a permission error of CREATE with this message, or an empty string."""
+
+    @property
+    def ineffective_create_reason(self) -> Reason | None:
+        """The reason to report if the target is invisible right after its creation. None means another role owns it."""
+        return None
+
+    # --- Ownership transfers ---
+
+    def transferred_object(self, name: Name | Binding | None) -> tuple[str, Name] | None:
+        """Return the type and name of the object whose ownership a binding transfers, or None."""
+        return self.transfer.target(name) if self.transfer and isinstance(name, Binding) else None
+
+    def recipients(self, spec: SnowflakeSpec) -> tuple[str, ...]:
+        """Return the account roles that receive something without being named in a binding."""
+        owner = self.transfer.new_owner(spec) if self.transfer else None
+        return (owner,) if owner else ()
+
+    def is_already_ours(self, row: Row, role: str) -> bool:
+        """Return True if the row shows that our role owns the object to transfer."""
+        return self.transfer is not None and self.transfer.already_ours(row, role)
+
+    def reverts_on_delete(self, spec: SnowflakeSpec) -> bool:
+        """Return True if deleting the resource transfers ownership back to our role."""
+        return self.transfer is not None and self.transfer.reverts_on_delete(spec)
+
+    def revert_spec(self, spec: SnowflakeSpec, role: str) -> SnowflakeSpec | None:
+        """Return the spec that transfers ownership back to our role, or None if deletion does not revert it."""
+        return self.transfer.revert_spec(role) if self.transfer and self.reverts_on_delete(spec) else None
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class _TypedKind(Kind, Generic[S]):
+    """Ties the callbacks to the spec, so that declarations are type-checked although `Kind` needs no type argument."""
+
+    spec: type[S]
+    validate: Callable[[S], Iterable[str]] = lambda _spec: ()
+    warnings: Callable[[S], Iterable[str]] = lambda _spec: ()
+    write_only: Mapping[str, tuple[Callable[[S], object], object]] = field(default_factory=dict)
+    prerequisite: Prerequisite[S] | None = None
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class ObjectKind(_TypedKind[S]):
+    """A kind whose resources each manage one object with CREATE, SHOW, ALTER and DROP.
+
+    Attributes:
+        type: The Snowflake object type.
+        holds_data: Dropping an object loses data. This selects the safer defaults for adopted and missing objects, and
+            makes drops count against the hourly limit.
+        signature: Returns the argument types of a function or procedure, which are part of its name.
+        statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
+            because a reconcile ends after ten.
+        show, status, create, alter, drop, adoption, health, suspension: See their classes.
+    """
+
+    type: ObjectType
+    holds_data: bool = field()
+    signature: Callable[[S], Sequence[str]] | None = None
+    statement_timeout: timedelta | None = None
+    show: ShowOptions = field(default_factory=ShowOptions)
+    status: StatusOptions = field(default_factory=StatusOptions)
+    create: CreateOptions[S] = field(default_factory=CreateOptions)
+    alter: AlterOptions[S] = field(default_factory=AlterOptions)
+    drop: DropOptions = field(default_factory=DropOptions)
+    adoption: Adoption = field(default_factory=Adoption)
+    health: Health | None = None
+    suspension: Suspension | None = None
+
+    def _errors(self, declared: Declared) -> Iterator[str]:
+        yield from super()._errors(declared)
+        for name in ("name", "databaseName", "schemaName")[: self.scope.value]:
+            if name not in declared.fields:
+                yield f"spec: scope {self.scope.name} requires the field {name}. Add it"
+        if self.needs_create_or_alter and not self.alter.create_or_alter:
+            yield "alter.create_or_alter: a field can be changed only by CREATE OR ALTER. Set it to True"
+
+    @property
+    def object_type(self) -> str:
+        return self.type.keyword
+
+    @property
+    def object_class(self) -> str:
+        return self.type.namespace or self.type.keyword
+
+    @property
+    def securable(self) -> str:
+        return self.type.securable or self.type.keyword
+
+    @property
+    def scope(self) -> Scope:
+        return self.type.scope
+
+    def resolve_names(self, spec: Any, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
+        parts = yield from self.resolve_name_parts(spec, namespace, kinds)
+        try:
+            return (Name(parts, signature(self.signature(spec)) if self.signature else None),)
+        except InvalidDataType as error:
+            raise InvalidName(str(error)) from error
+
+    def build_show(self, target: Target, *, history: bool = False) -> Sql:
+        if not self.show.like:
+            return self._show(target)
+        like = sql.sql("LIKE {pattern}", pattern=sql.like(target.parts[-1]))
+        return self._show(target, sql.keywords("HISTORY"), like) if history else self._show(target, like)
+
+    def list_query(self, target: Target) -> ListQuery:
+        # SHOW omits the objects that the role cannot see.
+        return ListQuery(self._show(target), "name", target.parts[-1:], complete=False)
+
+    def _show(self, target: Target, *clauses: Sql) -> Sql:
+        types = sql.keywords(self.type.plural or plural(self.type.keyword))
+        container = () if self.scope is Scope.ACCOUNT else (sql.keywords("IN"), self._container(target))
+        return sql.join((sql.keywords("SHOW"), types, *clauses, *container))
+
+    def _container(self, target: Target) -> Sql:
+        """Return `ACCOUNT`, `DATABASE <name>` or `SCHEMA <name>` for the target's container."""
+        scope = sql.keywords(self.scope.name)
+        return scope if self.scope is Scope.ACCOUNT else sql.join((scope, sql.identifier(*target.parts[:-1])))
+
+    def matches_row(self, target: Target, row: Row) -> bool:
+        columns = (self.show.database_column, "schema_name")[: self.scope.value - 1]
+        expected = dict(zip(columns, target.parts[:-1], strict=True))
+        if row.get("name") != target.parts[-1] or not all(row.get(c, v) in (v, quote(v)) for c, v in expected.items()):
+            return False
+        return target.arguments in (None, parse_argument_types(row))
+
+    def find_row(self, target: Target, rows: Iterable[Row], account: str = "") -> Row | None:
+        keep = self.show.row_filter
+        return next((row for row in rows if self.matches_row(target, row) and (not keep or keep(row, account))), None)
+
+    def build_create(self, target: Target, spec: Any, *, or_alter: bool = False) -> Sql:
+        clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
+        if modifier := self.create.modifier(spec):
+            clauses[ClausePosition.BEFORE_TYPE].append(modifier)
+        for each in self.fields:
+            if clause := create_clause(each, spec, or_alter=or_alter):
+                clauses[each.property.position].append(clause)
+        elements = clauses[ClausePosition.ELEMENTS]
+        if self.create.after_name:
+            clauses[ClausePosition.AFTER_NAME].append(sql.keywords(self.create.after_name))
+        if self.create.before_properties and clauses[ClausePosition.PROPERTIES]:
+            clauses[ClausePosition.AFTER_NAME].append(sql.keywords(self.create.before_properties))
+        return sql.join(
+            (
+                sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
+                *clauses[ClausePosition.BEFORE_TYPE],
+                target.type,
+                target.bare_name,
+                *([sql.sql("({all})", all=sql.join(elements, ", "))] if elements or self.signature else ()),
+                *clauses[ClausePosition.AFTER_NAME],
+                *clauses[ClausePosition.PROPERTIES],
+                *clauses[ClausePosition.AFTER_PROPERTIES],
+                *clauses[ClausePosition.END],
+            )
+        )
+
+    def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:  # noqa: ARG002
+        statement = sql.sql("DROP {type} {name}", type=target.type, name=target.name)
+        clause = self.drop.force_clause if force else self.drop.safe_clause
+        return sql.join((statement, sql.keywords(clause))) if clause else statement
+
+    @property
+    def create_privilege(self) -> str | None:
+        # All integration types share one privilege ("Access control privileges" in the Snowflake documentation).
+        keyword = "INTEGRATION" if self.type.keyword.endswith(" INTEGRATION") else self.type.keyword
+        return None if self.type.creator_role else f"CREATE {keyword}"
+
+    def permission_hint(self, target: Target, role: str, message: str) -> str:
+        if f"operate on {self.scope.name.lower()} " not in message:
+            return ""
+        if self.create_privilege is None:
+            return f"Only {self.type.creator_role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
+        return f"Run GRANT {self.create_privilege} ON {self._container(target)} TO ROLE {sql.identifier(role)}."
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class BindingKind(_TypedKind[S]):
+    """A kind whose resources manage bindings between existing objects, such as grants, attachments and tag values.
+
+    Attributes:
+        namespace: The namespace class of the bindings. Kinds that can declare the same binding must share it.
+        bindings: Resolves the bindings of a spec. It also receives the resource's namespace and all kinds by name.
+        statements: Lists, sets and removes a binding.
+        transfer: Set if the binding transfers ownership.
+    """
+
+    has_bindings: ClassVar[bool] = True
+
+    namespace: str
+    bindings: Callable[[S, str, Mapping[str, Kind]], BindingsResolver]
+    statements: BindingStatements[S]
+    transfer: Transfer[S] | None = None
+
+    def _errors(self, declared: Declared) -> Iterator[str]:
+        yield from super()._errors(declared)
+        if self.lockout and self.lockout.is_user:
+            yield "lockout.is_user: a binding is not a user. Remove it"
+
+    @property
+    def object_type(self) -> str:
+        return self.namespace
+
+    def resolve_names(self, spec: Any, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
+        return self.bindings(spec, namespace, kinds)
+
+    def build_show(self, target: Target, *, history: bool = False) -> Sql:  # noqa: ARG002
+        return self.list_query(target).query
+
+    def list_query(self, target: Target) -> ListQuery:
+        return self.statements.list_query(_binding(target))
+
+    def matches_row(self, target: Target, row: Row) -> bool:
+        return self.statements.matches(_binding(target), row)
+
+    def find_row(self, target: Target, rows: Iterable[Row], account: str = "") -> Row | None:  # noqa: ARG002
+        matching = [row for row in rows if self.matches_row(target, row)]
+        if self.statements.value_fields:
+            matching = [{**row, "created_on": NO_TIMESTAMP} for row in matching]
+        return self.statements.merge_rows(matching) if matching else None
+
+    @property
+    def value_fields(self) -> tuple[SpecField, ...]:
+        return tuple(each for each in self.fields if each.name in self.statements.value_fields)
+
+    def build_create(self, target: Target, spec: Any, *, or_alter: bool = False) -> Sql:  # noqa: ARG002
+        return self.statements.bind(_binding(target), spec)
+
+    def build_rebind(self, target: Target, spec: Any, /) -> Sql | None:
+        return self.statements.rebind(_binding(target), spec) if self.statements.rebind else None
+
+    def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
+        binding = self.statements.unbind_target(_binding(target), row) if row else _binding(target)
+        if (statement := self.statements.unbind(binding, force)) is None:
+            raise ValueError(f"nothing empties {binding}")
+        return statement
+
+    def can_drop(self, target: Target, /) -> bool:
+        return self.statements.unbind(_binding(target), False) is not None
+
+    def permission_hint(self, target: Target, role: str, message: str) -> str:  # noqa: ARG002
+        return self.statements.permission_hint(_binding(target))
+
+    @property
+    def ineffective_create_reason(self) -> Reason:
+        return Reason.GRANT_NOT_EXECUTED if self.statements.is_grant else Reason.RECONCILE_ERROR
+
+
+def _binding(target: Target) -> Binding:
+    if target.binding is None:
+        raise TypeError(f"{target} is not a binding")
+    return target.binding
+
+
+def _recreated(field: SpecField) -> SpecField:
     """Mark a managed field, which other kinds can alter, as requiring recreation in this kind."""
     prop = field.property
     return replace(field, property=replace(prop, change=Change.RECREATE, reset=KEEP)) if prop.managed else field
+
+
+def create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
+    """Build a field's clause for CREATE. Return None if it has none.
+
+    Raises:
+        InvalidName: The field contains an invalid name.
+    """
+    prop, value = field.property, field.value(spec)
+    if value is None or not prop.allowed_in_create(or_alter=or_alter):
+        return None
+    try:
+        return prop.create_clause(value, or_alter=or_alter)
+    except InvalidName as error:
+        raise InvalidName(f"spec.{field.name}: {error}") from error
 
 
 def parent_kinds(kinds: Collection[Kind]) -> tuple[Kind, ...]:
@@ -358,10 +666,3 @@ def parent_kinds(kinds: Collection[Kind]) -> tuple[Kind, ...]:
         if field.property.reference and field.property.change is Change.IDENTITY
     }
     return tuple(kind for kind in kinds if kind.name in referenced)
-
-
-MAX_STATUS_VALUE_BYTES = 1024
-"""Maximum size of a SHOW value in the status, in bytes. A long comment is already in the spec."""
-
-SESSION_COLUMNS = frozenset({"is_default", "is_current"})
-"""Columns that describe the querying session instead of the object."""

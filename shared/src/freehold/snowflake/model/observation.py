@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Final, Literal
 
 from freehold.base.identifiers import quote
@@ -17,6 +17,9 @@ from freehold.snowflake.sql import datatypes
 
 Row = Mapping[str, object]
 """A result row. It maps lowercase column names to driver values (str, int, datetime, None and so on)."""
+
+NO_TIMESTAMP = datetime(1, 1, 1, tzinfo=UTC)
+"""Placeholder creation time for bindings that have no timestamp in Snowflake."""
 
 
 class Unknown:

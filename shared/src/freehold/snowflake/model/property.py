@@ -208,6 +208,8 @@ class ReferenceTarget:
         container_fields: Attributes that receive the container names, outermost first.
         weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
         same_schema: The referenced object is in the same schema, so its unqualified name is enough.
+        warn_on_drop: Dropping the referenced object succeeds but breaks this one. A resource that uses the qualified
+            name instead of the reference then gets a warning Event.
     """
 
     kind: str
@@ -215,6 +217,7 @@ class ReferenceTarget:
     container_fields: tuple[str, ...] = ()
     weak: bool = False
     same_schema: bool = False
+    warn_on_drop: bool = False
 
     def __post_init__(self) -> None:
         if self.qualified + bool(self.container_fields) + self.same_schema > 1:

@@ -5,18 +5,15 @@ from __future__ import annotations
 from collections.abc import Generator, Iterator, Mapping
 from enum import Enum
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from freehold.api.common import Reference, ReferenceWithKind, ResourceRef, SecretKeyReference
 from freehold.api.model import Model, nested_model
-from freehold.base.identifiers import InvalidName, qualified, split_in_database, split_in_schema, validate_name
+from freehold.base.identifiers import InvalidName, qualified, split, split_in_database, split_in_schema, validate_name
 from freehold.base.identity import Binding, Name
 from freehold.snowflake.model.property import Property, spec_fields
 from freehold.snowflake.model.secrets import SecretInput
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-if TYPE_CHECKING:
-    from freehold.snowflake.model.kind import Kind
 
 
 class Scope(Enum):
@@ -35,8 +32,16 @@ NamesResolver = Generator[ResourceRef, SnowflakeSpec, tuple[Name | Binding, ...]
 """Like `NamePartsResolver`, but returns all names or bindings that a resource manages."""
 
 
+class NamedKind(Protocol):
+    """The part of `Kind` that resolves references."""
+
+    def resolve_name_parts(
+        self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, NamedKind]
+    ) -> NamePartsResolver: ...
+
+
 def resolve_container(
-    spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind], *, depth: int
+    spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, NamedKind], *, depth: int
 ) -> NamePartsResolver:
     """Resolve the name parts of the database (depth 1) or schema (depth 2). Depth 0 returns ()."""
     if depth == 0:
@@ -61,7 +66,7 @@ def resolve_container(
     return (*outer, validate_name(str(name)))
 
 
-def resolve_reference(ref: ResourceRef, kinds: Mapping[str, Kind]) -> NamePartsResolver:
+def resolve_reference(ref: ResourceRef, kinds: Mapping[str, NamedKind]) -> NamePartsResolver:
     """Resolve the name parts of a referenced resource's object.
 
     Raises:
@@ -72,7 +77,7 @@ def resolve_reference(ref: ResourceRef, kinds: Mapping[str, Kind]) -> NamePartsR
 
 
 def resolve_field(
-    spec: Model, attribute: str, namespace: str, kinds: Mapping[str, Kind], path: str = ""
+    spec: Model, attribute: str, namespace: str, kinds: Mapping[str, NamedKind], path: str = ""
 ) -> NamePartsResolver:
     """Resolve the name parts given by a plain name field or by the reference that replaces it.
 
@@ -109,6 +114,28 @@ M = TypeVar("M", bound=Model)
 def find_references(spec: Model, namespace: str) -> tuple[ResourceRef, ...]:
     """Return all resources that the spec references, including its parents. `namespace` is the referrer's."""
     return tuple(_iter_references("", spec, namespace))
+
+
+@cache
+def warns_on_drop(model: type[Model], kind: str) -> bool:
+    """Return True if the model has a field, at any depth, that is declared with `warn_on_drop` for the kind."""
+    nested = (nested_model(info.annotation) for info in model.model_fields.values())
+    return any(_warning_attributes(model, kind)) or any(warns_on_drop(each, kind) for each in nested if each)
+
+
+def names_to_warn_about(model: Model, kind: str) -> Iterator[tuple[str, ...]]:
+    """Yield the name parts of the objects of a kind that the model names directly in `warn_on_drop` fields."""
+    yield from (split(name) for each in _warning_attributes(type(model), kind) if (name := getattr(model, each)))
+    for _, field, value, _ in _iter_nested_fields("", model):
+        for _, item in _iter_items(field, value):
+            if isinstance(item, Model):
+                yield from names_to_warn_about(item, kind)
+
+
+def _warning_attributes(model: type[Model], kind: str) -> Iterator[str]:
+    for prop in (each.property for each in spec_fields(model)):
+        if prop.reference and prop.reference.warn_on_drop and prop.reference.kind == kind and prop.resolves_to:
+            yield prop.resolves_to
 
 
 def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: str = "") -> M:

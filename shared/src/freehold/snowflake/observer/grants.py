@@ -20,9 +20,11 @@ from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.common import grant_statements
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.capabilities import query_names
+from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.state import has_pending_create, matches_ownership
@@ -165,21 +167,22 @@ class RunningObject:
 
     Attributes:
         privileges: Account privileges that the owner needs to run the object.
-        suspend, resume: Statements to run before and after the transfer.
+        suspend, resume: Steps to run before and after the transfer.
     """
 
     target: Target
     privileges: tuple[str, ...]
-    suspend: Sql
-    resume: Sql
+    suspend: Step
+    resume: Step
 
 
 def transferred_object_observer(observer: Observer) -> Observer | None:
     """Return an observer for the object that the binding transfers, or None unless it is of a runnable kind."""
-    if observer.target.binding is None or (transferred := observer.kind.moves(observer.target.binding)) is None:
+    if (transferred := observer.kind.transferred_object(observer.target.binding)) is None:
         return None
     object_type, name = transferred
-    kind = next((each for each in KINDS.values() if each.runs_with and each.object_type == object_type), None)
+    runnable = (each for each in KINDS.values() if each.suspension and each.suspension.around_transfer)
+    kind = next((each for each in runnable if each.object_type == object_type), None)
     return replace(observer, kind=kind, target=kind.target_for(name), details=frozenset(), spec=None) if kind else None
 
 
@@ -189,26 +192,29 @@ async def find_running_object(observer: Observer) -> RunningObject | None:
     Raises:
         SnowflakeError: The query failed.
     """
-    object_observer = transferred_object_observer(observer)
-    return (
-        _parse_running_object(
-            object_observer, await object_observer.query(object_observer.kind.build_show_all(object_observer.target))
-        )
-        if object_observer
-        else None
-    )
+    running_object, _ = await _inspect_transferred_object(observer)
+    return running_object
 
 
-def _parse_running_object(object_observer: Observer, rows: tuple[Row, ...]) -> RunningObject | None:
-    if object_observer.kind.runs_with is None or object_observer.kind.resume is None:
-        return None
-    privileges = object_observer.kind.runs_with(object_observer.target, rows)
-    suspend = object_observer.target.alter(sql.keywords("SUSPEND"))
-    return (
-        RunningObject(object_observer.target, privileges, suspend, object_observer.kind.resume(object_observer.target))
-        if privileges
-        else None
-    )
+async def _inspect_transferred_object(observer: Observer) -> tuple[RunningObject | None, Blocked | None]:
+    """Return the transferred object if the role sees it running, and the reason it cannot be transferred on its own."""
+    reader = transferred_object_observer(observer)
+    if reader is None or (suspension := reader.kind.suspension) is None:
+        return None, None
+    kind, target, graph = reader.kind, reader.target, suspension.graph
+    deep = suspension.needs_deep_observation or kind.show.row_filter is not None
+    query = graph.query.build(target) if graph else kind.list_query(target).query
+    rows = await reader.query(query) if graph or not deep else ()
+    reason = graph.transfer_blocker(target, rows) if graph else None
+    blocked = Blocked(Reason.DEPENDENCY_NOT_READY, f"{target} {reason}") if reason else None
+    if deep:
+        observed = await replace(reader, details=query_names(suspension.queries)).observe("deep")
+    else:
+        observed = Observation(row) if (row := kind.find_row(target, rows)) else None
+    if observed is None or observed.unreadable or not suspension.is_running(observed):
+        return None, blocked
+    privileges = suspension.owner_privileges(observed) if suspension.owner_privileges else ()
+    return RunningObject(target, privileges, suspension.suspend.step(target), suspension.resume_step(target)), blocked
 
 
 async def plan_transfer(observer: Observer, spec: SnowflakeSpec) -> RunningObject | Blocked | None:
@@ -217,19 +223,10 @@ async def plan_transfer(observer: Observer, spec: SnowflakeSpec) -> RunningObjec
     Raises:
         SnowflakeError: The object or the new owner's privileges cannot be read.
     """
-    if (object_observer := transferred_object_observer(observer)) is None:
-        return None
-    rows = await object_observer.query(object_observer.kind.build_show_all(object_observer.target))
-    if reason := object_observer.kind.tied(object_observer.target, rows):
-        return Blocked(Reason.DEPENDENCY_NOT_READY, f"{object_observer.target} {reason}")
-    running_object = _parse_running_object(object_observer, rows)
-    return (await _check_new_owner(observer, spec, running_object) or running_object) if running_object else None
-
-
-def revert_spec(observer: Observer, spec: SnowflakeSpec) -> SnowflakeSpec | None:
-    """Return the spec that transfers ownership back to our role, or None if deletion does not revert it."""
-    statements = observer.kind.filling
-    return statements.taken_back(observer.role) if statements and statements.takes_back(spec) else None
+    running_object, blocked = await _inspect_transferred_object(observer)
+    if blocked or running_object is None:
+        return blocked
+    return await _check_new_owner(observer, spec, running_object) or running_object
 
 
 async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_object: RunningObject) -> Blocked | None:
@@ -253,7 +250,7 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
 async def with_suspension(
     observer: Observer, spec: SnowflakeSpec, statements: Sequence[Sql]
 ) -> Sequence[Sql] | Blocked:
-    """Wrap statements that transfer a running object in SUSPEND and RESUME, or return the reason they are blocked.
+    """Wrap statements that transfer a running object in its suspension, or return the reason they are blocked.
 
     Raises:
         SnowflakeError: See `plan_transfer`.
@@ -263,5 +260,5 @@ async def with_suspension(
     return (
         running_object
         if isinstance(running_object, Blocked)
-        else [running_object.suspend, *statements, running_object.resume]
+        else [running_object.suspend.statement, *statements, running_object.resume.statement]
     )

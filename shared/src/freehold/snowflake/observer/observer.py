@@ -27,7 +27,6 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.state import Absence
-from freehold.snowflake.planner.statements import build_create
 from freehold.snowflake.sql.query_tag import QueryTag
 
 QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
@@ -46,7 +45,7 @@ async def was_dropped(query: QueryFunction, kind: Kind, target: Target, proof: O
     Raises:
         SnowflakeError: The query failed.
     """
-    if kind.history and any(is_dropped_instance(row, proof) for row in await _query_history(query, kind, target)):
+    if kind.show.history and any(is_dropped_instance(row, proof) for row in await _query_history(query, kind, target)):
         return True
     for container, container_target in _containers(target):
         if any(is_dropped_container(row, proof) for row in await _query_history(query, container, container_target)):
@@ -131,14 +130,14 @@ class Observer:
             not_before: Monotonic time. Cached rows read after it are acceptable.
         """
         observed = await self.observe(depth, not_before)
-        if observed is None and self._query_is_complete:
+        if observed is None and self.kind.list_query(self.target).complete:
             return Absence.PROVED
         return observed or await self._classify_absence(proof)
 
     async def observe_ignoring_parent(self, proof: OwnershipProof | None = None) -> Observation | Absence:
         """Like `observe_or_absence`, but tolerate an absent or invisible container."""
         try:
-            return await self.observe_or_absence("deep" if self.kind.spared else "shallow", proof)
+            return await self.observe_or_absence("deep" if self.kind.drop.veto else "shallow", proof)
         except SnowflakeError as error:
             if error.error_class is not ErrorClass.MISSING:
                 raise
@@ -166,17 +165,11 @@ class Observer:
             return message
         # A spec that cannot be rendered was never sent, so there is nothing to redact.
         with suppress(InvalidName):
-            return build_create(self.kind, self.target, self.spec).redact(message)
+            return self.kind.build_create(self.target, self.spec).redact(message)
         return message
 
-    @property
-    def _query_is_complete(self) -> bool:
-        """True if the query returns all rows. SHOW of objects omits those that the role cannot see."""
-        statements, binding = self.kind.filling, self.target.binding
-        return statements is not None and binding is not None and statements.show(binding).complete
-
     async def _classify_absence(self, proof: OwnershipProof | None) -> Absence:
-        proved = (self.kind.shown_to_all_seeing and await self.can_see_all()) or (
+        proved = (self.kind.show.proves_absence and await self.can_see_all()) or (
             proof is not None and await was_dropped(self.query, self.kind, self.target, proof)
         )
         return Absence.PROVED if proved else Absence.UNPROVED
@@ -195,7 +188,7 @@ async def future_owner(observer: Observer) -> str | None:
 
     Return None if there is no such grant or the querying role cannot see it.
     """
-    for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.level.value):
+    for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.scope.value):
         name = sql.identifier(*observer.target.parts[: level.value - 1])
         query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)
         with suppress(SnowflakeError):
@@ -219,7 +212,7 @@ async def with_owner(observer: Observer, observed: Observation) -> Observation:
     """
     if observed.owner is not None or observer.target.binding is not None:
         return observed
-    object_type = sql.keywords(observer.kind.securable or observer.kind.object_type)
+    object_type = sql.keywords(observer.kind.securable)
     try:
         rows = await observer.query(sql.sql("SHOW GRANTS ON {of} {name}", of=object_type, name=observer.target.name))
     except SnowflakeError as error:

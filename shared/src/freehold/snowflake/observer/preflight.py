@@ -19,7 +19,6 @@ from freehold.snowflake.observer import grants
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide_deletion import blocked_by_foreign_attachments, blockers_to_check, drop_blocker
 from freehold.snowflake.planner.state import Absence, ReconcileInput
-from freehold.snowflake.planner.statements import build_create, build_drop
 
 _CONTAINER_KINDS = ("Database", "Schema")
 """Container kinds, outermost first."""
@@ -31,7 +30,7 @@ def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
     A container given by reference, and its own container, must exist because the referenced resource is ready.
     """
     parents = []
-    for name in reversed(_CONTAINER_KINDS[: kind.level.value - 1]):
+    for name in reversed(_CONTAINER_KINDS[: kind.scope.value - 1]):
         if getattr(spec, f"{name.lower()}_ref", None) is not None:
             break
         parents.append(KINDS[name])
@@ -65,7 +64,7 @@ async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | No
         SnowflakeError: A query failed for a reason that would also fail the CREATE.
     """
     for kind in parents_given_by_name(observer.kind, spec):
-        target = kind.target(observer.target.parts[: kind.level.value])
+        target = kind.target(observer.target.parts[: kind.scope.value])
         parent_observer = Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
         if await _observe_if_permitted(parent_observer) is Absence.PROVED:
             field = f"spec.{kind.name.lower()}"
@@ -78,14 +77,14 @@ async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | No
 
 
 async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
-    if observer.kind.foundation is None:
+    if (prerequisite := observer.kind.prerequisite) is None:
         return None
-    name, parts = observer.kind.foundation(observer.target, spec)
-    target = KINDS[name].target(parts)
+    kind = KINDS[prerequisite.kind]
+    target = kind.target(prerequisite.name(observer.target, spec))
     observed = await _observe_if_permitted(
-        Observer(observer.snowflake, observer.settings, observer.role, KINDS[name], target, observer.tag)
+        Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
     )
-    for flag, description in observer.kind.unfit.items():
+    for flag, description in prerequisite.rejected_flags.items():
         if isinstance(observed, Observation) and observed.row.get(flag) == "Y":
             message = f"{target} is {description}: a {observer.kind.name} needs a standard one, so name another"
             return Blocked(Reason.VALIDATION_FAILED, message)
@@ -94,7 +93,7 @@ async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocke
 
 async def missing_show_privilege(observer: Observer) -> Blocked | None:
     """Block creation if the role lacks the privilege to see the new object, and so could not update or drop it."""
-    privilege = observer.kind.shown_with
+    privilege = observer.kind.show.required_privilege
     if not privilege or await observer.has_account_privilege(privilege):
         return None
     return Blocked(
@@ -151,9 +150,9 @@ async def _query_blocker(observer: Observer, blocker: DropBlocker) -> Sequence[R
 
 def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Observation, *, force: bool) -> Sql:
     """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
-    if reverted := grants.revert_spec(observer, spec):
-        return build_create(observer.kind, observer.target, reverted)
-    return build_drop(observer.kind, observer.target, observed.row, force=force)
+    if reverted := observer.kind.revert_spec(spec, observer.role):
+        return observer.kind.build_create(observer.target, reverted)
+    return observer.kind.build_drop(observer.target, observed.row, force=force)
 
 
 async def find_drop_blocker(
@@ -168,7 +167,7 @@ async def find_drop_blocker(
 
 
 async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> grants.RunningObject | Blocked | None:
-    reverted = grants.revert_spec(observer, spec)
+    reverted = observer.kind.revert_spec(spec, observer.role)
     return await grants.plan_transfer(observer, reverted) if reverted else None
 
 
@@ -195,21 +194,17 @@ async def plan_drop(
 
 async def plan_detach(observer: Observer, tracked: Collection[str]) -> DetachPlan:
     """Plan the removal of attachments that must precede the DROP."""
-    kind = observer.kind
-    if kind.clear is None or kind.cleared not in tracked:
+    detach = observer.kind.drop.detach
+    if detach is None or detach.field not in tracked:
         return DetachPlan()
-    (field,) = (each for each in kind.fields if each.name == kind.cleared)
-    rows = [
-        row for detail in field.property.details for row in await observer.query(kind.details[detail](observer.target))
-    ]
-    return kind.clear(observer.target, tuple(rows), tracked)
+    return detach.plan(observer.target, await observer.query(detach.query.build(observer.target)), tracked)
 
 
 async def plan_suspension(observer: Observer, spec: SnowflakeSpec) -> tuple[Step, ...]:
     """Return the steps that suspend and resume related objects, or a running object that is transferred back."""
     if isinstance(running_object := await _plan_revert(observer, spec), grants.RunningObject):
-        return Step(running_object.suspend), Step(running_object.resume, resumes=running_object.target)
-    kind = observer.kind
-    if kind.around_drop is None:
+        return running_object.suspend, running_object.resume
+    suspension = observer.kind.suspension
+    if suspension is None or suspension.graph is None:
         return ()
-    return kind.around_drop(observer.target, await observer.query(kind.details[kind.surroundings](observer.target)))
+    return suspension.around_drop(observer.target, await observer.query(suspension.graph.query.build(observer.target)))

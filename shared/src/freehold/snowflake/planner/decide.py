@@ -11,9 +11,9 @@ and `managed/drop.py` makes the last checks. For the DROP of a deleted resource,
 from __future__ import annotations
 
 from freehold.api.annotations import RECONCILE_NOW
-from freehold.api.reasons import Blocked, Reason
-from freehold.snowflake.model.kind import NO_TIMESTAMP
-from freehold.snowflake.model.observation import Observation
+from freehold.api.reasons import RETRYABLE, Blocked, Reason
+from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation
 from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
@@ -96,11 +96,12 @@ def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> In
 
 
 def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Recreate | ReportDrift | InSync | Blocked:
-    if reason := subject.kind.disowned and subject.kind.disowned(observed):
-        return Blocked(Reason.UNUSABLE, f"{subject} {reason}")
+    health = subject.kind.health.check(observed) if subject.kind.health else None
+    if isinstance(health, Unmanageable):
+        return Blocked(Reason.UNUSABLE, f"{subject} {health.message}")
     diffs = _compute_diffs(subject, observed)
     unsafe = tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
-    health_error = subject.kind.ailment(observed)
+    health_error = health.message if isinstance(health, Broken) else None
     if (unsafe or health_error) and _force_new_pending(subject):
         return _decide_recreate(subject, unsafe, health_error)
     spec_changes = tuple(each for each in diffs if is_spec_change(subject, each))
@@ -118,8 +119,10 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     if not to_apply and health_error:
         hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
         return Blocked(Reason.UNUSABLE, f"{subject} can't be used: {health_error}. To replace it, {hint}")
+    if not diffs and isinstance(health, Pending):
+        return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
     if not to_apply:
-        return ReportDrift(diffs) if diffs else _check_ready(subject, observed)
+        return ReportDrift(diffs) if diffs else InSync()
     if subject.update_attempts >= MAX_UPDATE_ATTEMPTS:
         return Blocked(
             Reason.NOT_CONVERGING,
@@ -128,11 +131,6 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
-
-
-def _check_ready(subject: ReconcileInput, observed: Observation) -> InSync | Blocked:
-    unready = subject.kind.unready(observed)
-    return Blocked(Reason.DEPENDENCY_NOT_READY, f"{subject} {unready}") if unready else InSync()
 
 
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
@@ -209,7 +207,7 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
     if _should_adopt(subject) or _is_already_ours(subject, observed):
         if observed.unreadable:
             return _block_unreadable(subject, observed)
-        denial = subject.kind.adoptable(observed)
+        denial = subject.kind.adoption.check(observed)
         if denial is None:
             return RecordOwnership("adopted")
         return Blocked(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} can't be adopted: {denial}")
@@ -241,7 +239,10 @@ def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked
 
 
 def _block_name_taken(subject: ReconcileInput) -> Blocked:
-    claim, other_unique_fields = subject.claim, "".join(f", or its {field}" for field in subject.kind.also_unique)
+    claim, other_unique_fields = (
+        subject.claim,
+        "".join(f", or its {field}" for field in subject.kind.create.unique_fields),
+    )
     if other_unique_fields:
         return Blocked(
             Reason.RESOURCE_ALREADY_EXISTS,
@@ -275,7 +276,7 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
     if observed is Absence.PROVED:
         undrop = (
             f"UNDROP {subject.kind.object_type} {subject.target.name} may bring it back, or "
-            if subject.kind.history
+            if subject.kind.show.history
             else ""
         )
         message = f"{subject} has disappeared from Snowflake: {undrop}{recreate_hint}"
@@ -288,15 +289,15 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
 
 def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the binding currently points to our role, which may therefore replace it."""
-    statements, policies = subject.kind.filling, subject.spec.management_policies
+    policies = subject.spec.management_policies
     if subject.claim and subject.claim.evidence and policies.drift_policy == "detect-only":
         # It was transferred back to us externally, which is drift.
         return False
-    return statements is not None and statements.free(observed.row, subject.role)
+    return subject.kind.is_already_ours(observed.row, subject.role)
 
 
 def _should_adopt(subject: ReconcileInput) -> bool:
     # A built-in name is adopted only once. An object that replaced ours is foreign, regardless of its name.
     owned = subject.claim is not None and subject.claim.evidence is not None
-    is_builtin = not subject.kind.adopts.isdisjoint(subject.target.parts[-1:]) and not owned
+    is_builtin = not subject.kind.adoption.builtin_names.isdisjoint(subject.target.parts[-1:]) and not owned
     return is_builtin or subject.spec.management_policies.adoption_policy == "adopt"

@@ -16,7 +16,7 @@ from freehold.api.annotations import CONFIRMED_UNTIL, TRANSFER_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Object
-from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
@@ -85,11 +85,10 @@ def _decide_drop(
     if isinstance(observed, Observation) and not observed.has_created_on:
         observed = Absence.UNPROVED
     if isinstance(observed, Observation):
-        statements = subject.kind.filling
-        if statements and statements.takes_back(subject.spec) and statements.free(observed.row, subject.role):
+        if subject.kind.reverts_on_delete(subject.spec) and subject.kind.is_already_ours(observed.row, subject.role):
             return Release(False, f"{subject} is role {subject.role}'s already")
         if matches_ownership(claim.evidence, subject.kind, observed):
-            reason = subject.kind.spared and subject.kind.spared(observed)
+            reason = subject.kind.drop.veto and subject.kind.drop.veto(observed)
             return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
         if matches_pending_create(subject, observed) and is_owned_by_role(subject, observed):
             return RecordOwnership("created")
@@ -130,7 +129,7 @@ def check_children(subject: ReconcileInput, children: Sequence[str]) -> Blocked 
 
 def blockers_to_check(kind: Kind, *, force: bool) -> tuple[DropBlocker, ...]:
     """Return the drop blockers to check before a DROP. `force` omits the forceable ones."""
-    return tuple(each for each in kind.content if not (each.enforced_by_snowflake or (force and each.forceable)))
+    return tuple(each for each in kind.drop.blockers if not (each.enforced_by_snowflake or (force and each.forceable)))
 
 
 def blocked_in_use(target: Target, blocker: DropBlocker, names: Sequence[str]) -> Blocked:
@@ -201,8 +200,7 @@ def format_grantors(observed: Observation) -> str:
 def retention_reason(subject: ReconcileInput) -> str | None:
     """Return the reason the object must stay in Snowflake, or None."""
     claim, spec = subject.claim, subject.spec
-    statements, binding = subject.kind.filling, subject.target.binding
-    if statements and binding and statements.empty(binding, False) is None and not statements.takes_back(spec):
+    if not subject.kind.can_drop(subject.target) and not subject.kind.reverts_on_delete(spec):
         return "it can only be given to somebody else"
     if subject.abandoned:
         return "an annotation of its resource, or of the ProviderConfig, abandons it"
@@ -227,19 +225,21 @@ def check_update_lockout(
         user: Exact name of the user that the ProviderConfig logs in as.
         fingerprint: Fingerprint of the login key, or None if no key is used.
     """
-    if kind.locks_out is None or target.parts[-1] != user:
+    lockout = kind.lockout
+    if lockout is None or (lockout.is_user and target.parts[-1] != user):
         return None
-    locking = [each for each in diffs if kind.locks_out(each, fingerprint)]
+    locking = [each for each in diffs if lockout.breaks_login(target, each, CurrentLogin(user, fingerprint))]
     if not locking:
         return None
     remedy = "change how the ProviderConfig logs in first, or change the manifest back"
-    message = f"{target}: {format_diffs(locking)}. Freehold logs in as this user, and would lock itself out: {remedy}"
+    cause = "logs in as this user" if lockout.is_user else "depends on this setting to log in"
+    message = f"{target}: {format_diffs(locking)}. Freehold {cause}, and would lock itself out: {remedy}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
 def check_drop_lockout(kind: Kind, target: Target, users: Container[str | None]) -> Blocked | None:
     """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
-    if kind.locks_out is None or target.parts[-1] not in users:
+    if not (kind.lockout and kind.lockout.is_user) or target.parts[-1] not in users:
         return None
     message = f"a ProviderConfig logs in as {target}: have it log in as another user first, or delete it"
     return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)

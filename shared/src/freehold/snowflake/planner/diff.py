@@ -15,6 +15,7 @@ from typing import Any
 
 from freehold.base.identifiers import needs_quotes
 from freehold.base.text import truncate_middle
+from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import (
@@ -39,7 +40,7 @@ def diff_write_only_fields(
 ) -> Iterator[FieldDiff]:
     """Yield diffs for write-only fields that changed since creation. Untracked fields are skipped."""
     for path, name in hashes.write_only_markers(kind, spec).items():
-        read, _ = kind.unseen[path]
+        read, _ = kind.write_only[path]
         changed = name not in tracked and any(each.partition("=")[0] == name.partition("=")[0] for each in tracked)
         if changed and name in unsent and read(spec) is not None:
             message = "isn't what the object was created with"
@@ -53,7 +54,7 @@ def write_only_changes(
 ) -> Iterator[tuple[SpecField, object, object]]:
     """Yield (field, old value, new value) for each write-only field that differs between two specs."""
     before, after = hashes.write_only_markers(kind, old), hashes.write_only_markers(kind, new)
-    for path, (read, _) in kind.unseen.items():
+    for path, (read, _) in kind.write_only.items():
         if read(new) is not None and before[path] != after[path]:
             yield _write_only_field(path), read(old), read(new)
 
@@ -80,17 +81,18 @@ def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) 
 
 def read_outputs(kind: Kind, observation: Observation) -> dict[str, str]:
     """Return the kind's status outputs from a deep observation."""
-    values = {name: read(observation) for name, read in kind.outputs.items()}
+    values = {name: read(observation) for name, read in kind.status.outputs.items()}
     return {name: str(value) for name, value in values.items() if value and not isinstance(value, Unknown)}
 
 
 def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
-    """Return the detail queries needed for fields that are set or tracked, and for the adoption check."""
+    """Return the detail queries needed for fields that are set or tracked, and for the kind's parts."""
     in_use = {*field_hashes(kind, spec), *tracked}
     queries = frozenset(
         detail for field in kind.fields if field.name in in_use for detail in _field_detail_queries(field, in_use)
     )
-    return queries | kind.adoption_details if spec.management_policies.adoption_policy == "adopt" else queries
+    adopt = spec.management_policies.adoption_policy == "adopt"
+    return queries | kind.update_queries | query_names(kind.adoption.queries if adopt else ())
 
 
 def _field_detail_queries(field: SpecField, in_use: Collection[str]) -> Iterator[str]:
@@ -131,7 +133,11 @@ def diff_fields(
                 relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
                 diff = FieldDiff("", desired, relevant, prop.change_between(observed, desired), field=field)
                 diffs.append(_report_only_if_foreign(diff, tracked))
-        elif field.name in tracked and field.name not in kind.void(spec) and _needs_reset(field, observed, tracked):
+        elif (
+            field.name in tracked
+            and field.name not in kind.alter.inapplicable(spec)
+            and _needs_reset(field, observed, tracked)
+        ):
             diffs.append(
                 FieldDiff("", None, observed, prop.change_between(observed, prop.effective_value(None)), field=field)
             )
@@ -251,7 +257,7 @@ def spec_warnings(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
         if isinstance(name, str) and needs_quotes(name)
         else ()
     )
-    return (*quoting, *kind.advice(spec))
+    return (*quoting, *kind.warnings(spec))
 
 
 def with_spec_changes(

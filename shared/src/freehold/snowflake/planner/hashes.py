@@ -10,7 +10,7 @@ from freehold.api.model import Model
 from freehold.base.identity import digest
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import Property, SpecField, tracked_values
+from freehold.snowflake.model.property import Property, tracked_values
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FIELD_HASH_LENGTH = 8
@@ -38,14 +38,14 @@ def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
 def write_only_markers(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
     """Return the tracked name of each write-only field by path, such as `created:start=<short hash>`."""
     values = {
-        path: default if (value := read(spec)) is None else value for path, (read, default) in kind.unseen.items()
+        path: default if (value := read(spec)) is None else value for path, (read, default) in kind.write_only.items()
     }
     return {path: f"created:{path}={_hash(value)[:_FIELD_HASH_LENGTH]}" for path, value in values.items()}
 
 
 def observed_value_hash(kind: Kind, observation: Observation) -> str | None:
     """Return the hash of a binding's observed value, or None if the kind is identified by its creation time."""
-    return _hash_values([(each.property, each.property.read(observation)) for each in _value_fields(kind)])
+    return _hash_values([(each.property, each.property.read(observation)) for each in kind.value_fields])
 
 
 def desired_value_hash(kind: Kind, spec: SnowflakeSpec) -> str | None:
@@ -54,7 +54,7 @@ def desired_value_hash(kind: Kind, spec: SnowflakeSpec) -> str | None:
     The spec's references must be resolved.
     """
     return _hash_values(
-        [(each.property, each.property.canonical(getattr(spec, each.attribute))) for each in _value_fields(kind)]
+        [(each.property, each.property.canonical(getattr(spec, each.attribute))) for each in kind.value_fields]
     )
 
 
@@ -65,12 +65,6 @@ def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
         for field, value in values
     ]
     return _hash(serialized) if values else None
-
-
-def _value_fields(kind: Kind) -> tuple[SpecField, ...]:
-    """Return the fields that define a binding's value."""
-    names = kind.filling.value if kind.filling else ()
-    return tuple(each for each in kind.fields if each.attribute in names)
 
 
 def applied_hash(values: Mapping[str, str]) -> str:

@@ -14,7 +14,6 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.planner.statements import create_privilege
 
 
 class AbsenceProof(StrEnum):
@@ -118,10 +117,10 @@ def required_account_privileges(kind: Kind) -> frozenset[str]:
 
 
 def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
-    if kind.level is Scope.ACCOUNT and not kind.slots and not kind.created_by:
-        yield create_privilege(kind), ""
-    if kind.shown_with:
-        yield kind.shown_with, "to see it:"
+    if kind.scope is Scope.ACCOUNT and kind.create_privilege:
+        yield kind.create_privilege, ""
+    if kind.show.required_privilege:
+        yield kind.show.required_privilege, "to see it:"
     for privilege, fields in kind.privileges.items():
         yield privilege, fields and f"{fields} of"
 
@@ -139,8 +138,8 @@ def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
 
 
 def _create_privileges(kinds: Iterable[Kind], level: Scope) -> tuple[str, ...]:
-    privileges = (create_privilege(kind) for kind in kinds if kind.level is level and not kind.slots)
-    return tuple(dict.fromkeys(privileges))
+    privileges = (kind.create_privilege for kind in kinds if kind.scope is level)
+    return tuple(dict.fromkeys(filter(None, privileges)))
 
 
 def _build_grant(privileges: Sequence[str], securable: Sql, role: str) -> Sql:

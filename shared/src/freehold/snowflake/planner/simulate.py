@@ -27,7 +27,6 @@ from freehold.snowflake.planner.state import (
     ReportDrift,
     Update,
 )
-from freehold.snowflake.planner.statements import build_create, build_drop
 
 FinalDecision = Create | Update | Recreate | ReportDrift | InSync | Blocked
 """A decision that needs no further observation or claim update."""
@@ -70,7 +69,7 @@ def plan_statements(
         case ((Create() | Recreate()), _):
             row = observed.row if isinstance(observed, Observation) else None
             drops = (
-                (drop_statements or [build_drop(kind, target, row, force=force)])
+                (drop_statements or [kind.build_drop(target, row, force=force)])
                 if isinstance(decision, Recreate)
                 else []
             )
@@ -91,12 +90,14 @@ def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql
     Raises:
         InvalidName: A field contains an invalid name.
     """
-    steps = kind.after_create(target, spec) if kind.after_create else ()
+    steps = kind.create.post_create(target, spec) if kind.create.post_create else ()
     if target.binding is None:
-        new_object = Observation({"name": target.parts[-1], **kind.newborn}, details=dict.fromkeys(kind.details, ()))
+        new_object = Observation(
+            {"name": target.parts[-1], **kind.create.initial_row}, details=dict.fromkeys(kind.query_names, ())
+        )
         diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
         steps += statements.build_alter(kind, target, spec, new_object, diffs)
-    return [build_create(kind, target, spec), *(each.statement for each in steps)]
+    return [kind.build_create(target, spec), *(each.statement for each in steps)]
 
 
 def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:

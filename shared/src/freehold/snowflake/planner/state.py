@@ -234,7 +234,7 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
         # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
         return value_hash in (attempt.holds or ())
     after_deadline = attempt.until is not None and observed.created_on > attempt.until
-    return observed.created_on >= attempt.since and not after_deadline and kind.adoptable(observed) is None
+    return observed.created_on >= attempt.since and not after_deadline and kind.adoption.check(observed) is None
 
 
 def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:

@@ -1,4 +1,4 @@
-"""Pure builders for the SQL statements that create, update and drop objects of every kind.
+"""Pure builders for the SQL statements that update objects of every kind. `Kind` builds CREATE and DROP.
 
 CREATE OR ALTER resets every property that it omits, including unmanaged ones ("CREATE OR ALTER <object>" in the
 Snowflake documentation). It is therefore used only if it covers everything that is set on the object.
@@ -12,58 +12,16 @@ from enum import IntEnum
 from itertools import groupby
 
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation, Row, Unknown
+from freehold.snowflake.model.kind import Kind, create_clause
+from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import (
     Change,
-    ClausePosition,
     Property,
-    SpecField,
     Target,
 )
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
-
-
-def build_create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
-    """Build the CREATE statement, or the bind statement for a binding.
-
-    OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
-
-    Args:
-        or_alter: Build CREATE OR ALTER, to update an object that we already own.
-
-    Raises:
-        InvalidName: A field contains an invalid name.
-    """
-    if kind.filling and target.binding:
-        return kind.filling.fill(target.binding, spec)
-    clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
-    if kind.create_prefix and (prefix := kind.create_prefix(spec)):
-        clauses[ClausePosition.BEFORE_TYPE].append(prefix)
-    for field in kind.fields:
-        if clause := _create_clause(field, spec, or_alter=or_alter):
-            clauses[field.property.position].append(clause)
-    elements = clauses[ClausePosition.ELEMENTS]
-    if kind.create_words:
-        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.create_words))
-    if kind.introduction and clauses[ClausePosition.PROPERTIES]:
-        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.introduction))
-    return sql.join(
-        (
-            sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
-            *clauses[ClausePosition.BEFORE_TYPE],
-            target.type,
-            target.bare_name,
-            *([sql.sql("({all})", all=sql.join(elements, ", "))] if elements or kind.arguments else ()),
-            *clauses[ClausePosition.AFTER_NAME],
-            *clauses[ClausePosition.PROPERTIES],
-            *clauses[ClausePosition.AFTER_PROPERTIES],
-            *clauses[ClausePosition.END],
-        )
-    )
 
 
 def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
@@ -77,54 +35,7 @@ def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None =
     """
     for field in kind.fields:
         if before is None or field.value(spec) != field.value(before):
-            _create_clause(field, spec)
-
-
-def _create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
-    prop, value = field.property, field.value(spec)
-    if value is None or not prop.allowed_in_create(or_alter=or_alter):
-        return None
-    try:
-        return prop.create_clause(value, or_alter=or_alter)
-    except InvalidName as error:
-        raise InvalidName(f"spec.{field.name}: {error}") from error
-
-
-def create_privilege(kind: Kind) -> str:
-    """Return the privilege on the container that is needed to create an object of this kind.
-
-    Source: "Access control privileges" in the Snowflake documentation.
-    """
-    # All integration types share one privilege.
-    return f"CREATE {'INTEGRATION' if kind.object_type.endswith(' INTEGRATION') else kind.object_type}"
-
-
-def build_create_grant(kind: Kind, target: Target, role: str) -> Sql:
-    """Build the GRANT that allows the role to create the object."""
-    return sql.sql(
-        "GRANT {privilege} ON {container} TO ROLE {role}",
-        privilege=sql.keywords(create_privilege(kind)),
-        container=kind.container_clause(target),
-        role=sql.identifier(role),
-    )
-
-
-def build_drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
-    """Build the DROP statement, or the unbind statement for a binding.
-
-    IF EXISTS is never used, because its success proves nothing.
-
-    Args:
-        row: The SHOW row. May be None for a binding that is unbound regardless of its value.
-        force: Allow the statement to change dependent objects.
-    """
-    if kind.filling and target.binding:
-        binding = kind.filling.named(target.binding, row) if row else target.binding
-        if (statement := kind.filling.empty(binding, force)) is None:
-            raise ValueError(f"nothing empties {binding}")
-        return statement
-    restrict = sql.keywords(" RESTRICT" if kind.restricts and not force else "")
-    return sql.sql("DROP {type} {name}{restrict}", type=target.type, name=target.name, restrict=restrict)
+            create_clause(field, spec)
 
 
 def build_alter(
@@ -135,8 +46,8 @@ def build_alter(
     Diffs that require CREATE OR ALTER are ignored.
     """
     diffs = tuple(diff for diff in diffs if diff.change is not Change.CREATE_OR_ALTER)
-    if kind.filling and kind.filling.refill and target.binding:
-        return (Step(kind.filling.refill(target.binding, spec)),) if diffs else ()
+    if rebind := diffs and kind.build_rebind(target, spec):
+        return (Step(rebind),)
     assignments: list[Sql] = []
     resets: list[Sql] = []
     separate: list[tuple[_StatementOrder, Step]] = []
@@ -145,7 +56,7 @@ def build_alter(
         diff, prop = field_diffs[0], field_diffs[0].field.property
         rank = (
             _StatementOrder.DISCRIMINATOR
-            if diff.name == kind.discriminator
+            if diff.name == kind.alter.discriminator
             else _StatementOrder.RESET
             if diff.reset
             else _StatementOrder.SET
@@ -171,11 +82,13 @@ def build_alter(
     ranked = [(_StatementOrder.SET, Step(target.alter(_set_clause(kind, assignments))))] if assignments else []
     ranked += [(_StatementOrder.RESET, Step(target.alter(_unset_clause(resets))))] if resets else []
     ranked += separate
-    if any(diff.name == kind.discriminator for diff in diffs):
+    if any(diff.name == kind.alter.discriminator for diff in diffs):
         ranked.sort(key=lambda pair: pair[0])
     # Several fields may produce the same statement.
     steps = tuple(dict.fromkeys(step for _, step in ranked))
-    return kind.around_alter(target, observation, diffs, steps) if kind.around_alter and steps else steps
+    if steps and kind.alter.rewrite:
+        steps = kind.alter.rewrite(target, observation, diffs, steps)
+    return kind.suspension.around_update(target, observation, diffs, steps) if steps and kind.suspension else steps
 
 
 class _StatementOrder(IntEnum):
@@ -191,7 +104,7 @@ def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ..
     by_field: dict[str, list[FieldDiff]] = {}
     for diff in diffs:
         by_field.setdefault(diff.field.attribute, []).append(diff)
-    needed = {name for diff in diffs for name in kind.companions.get(diff.field.name, ())}
+    needed = {name for diff in diffs for name in kind.alter.set_together.get(diff.field.name, ())}
     for field in kind.fields:
         if field.attribute in by_field:
             yield from by_field[field.attribute]
@@ -213,7 +126,7 @@ def _build_item_statements(target: Target, diffs: Iterable[FieldDiff]) -> Iterat
 
 
 def _set_clause(kind: Kind, assignments: list[Sql]) -> Sql:
-    return sql.sql("SET {all}", all=sql.join(assignments, kind.separator))
+    return sql.sql("SET {all}", all=sql.join(assignments, kind.alter.separator))
 
 
 def _unset_clause(keys: list[Sql]) -> Sql:
@@ -282,7 +195,7 @@ def build_create_or_alter(
             afterwards.
     """
     if (
-        not kind.create_or_alter
+        not kind.alter.create_or_alter
         or observation.parameters is None
         or any(each.change not in _IN_PLACE_CHANGES for each in diffs)
     ):
@@ -295,7 +208,7 @@ def build_create_or_alter(
             return None
     if _values_lost(kind, spec, observation, diffs):
         return None
-    return build_create(kind, target, spec, or_alter=True)
+    return kind.build_create(target, spec, or_alter=True)
 
 
 def _values_lost(
@@ -309,7 +222,9 @@ def _values_lost(
             covered.add(prop.sql)
         elif _is_lost_if_omitted(prop, observation) if not is_set else prop.managed and prop.sql:
             lost.append(each.name)
-    object_parameters = {key for key, each in (observation.parameters or {}).items() if each.level == kind.object_type}
+    object_parameters = {
+        key for key, each in (observation.parameters or {}).items() if each.level == kind.parameter_level
+    }
     return (*lost, *sorted(object_parameters - covered))
 
 

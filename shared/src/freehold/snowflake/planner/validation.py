@@ -17,7 +17,7 @@ from freehold.snowflake.sql import datatypes
 
 def validate_spec(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return the spec's validation errors, one message each."""
-    return (*_model_errors("spec", spec), *kind.faults(spec)) or tuple(_nul_errors("spec", spec))
+    return (*_model_errors("spec", spec), *kind.validate(spec)) or tuple(_nul_errors("spec", spec))
 
 
 def _nul_errors(path: str, value: object) -> Iterator[str]:
@@ -99,9 +99,9 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
 
     All other parts of a name are immutable in the API. The data types of both specs must be valid.
     """
-    if kind.arguments is None:
+    if kind.signature is None:
         return None
-    before, after = (datatypes.signature(kind.arguments(spec)) for spec in (old, new))
+    before, after = (datatypes.signature(kind.signature(spec)) for spec in (old, new))
     if before == after:
         return None
     return (

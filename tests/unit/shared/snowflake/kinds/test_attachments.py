@@ -15,7 +15,6 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import diff, hashes, statements
-from freehold.snowflake.planner.statements import build_create, build_drop
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.queries import QueryRequest
 from freehold_devstack.snowflake.engine.seed import SeedAccount
@@ -115,7 +114,7 @@ class Account:
     def observe(self, kind: Kind, target: Target, details: frozenset[str] = frozenset()) -> Observation | None:
         row = kind.find_row(target, self.run(kind.build_show(target)))
         return (
-            Observation(row, {}, {name: tuple(self.run(kind.details[name](target))) for name in details})
+            Observation(row, {}, {name: tuple(self.run(kind.build_query(name, target))) for name in details})
             if row
             else None
         )
@@ -138,7 +137,7 @@ def test_binding_is_bound_observed_rebound_and_unbound(
     spec, changed = kind.spec.model_validate(fields), kind.spec.model_validate({**fields, **changes})
     target = target_of(kind, spec)
     assert account.observe(kind, target) is None
-    account.run(build_create(kind, target, spec))
+    account.run(kind.build_create(target, spec))
     first = account.observe(kind, target, diff.required_detail_queries(kind, spec, ()))
     assert first is not None
     assert not diff.diff_fields(kind, spec, first, ())
@@ -150,7 +149,7 @@ def test_binding_is_bound_observed_rebound_and_unbound(
     assert second is not None
     assert not diff.diff_fields(kind, changed, second, ())
     assert hashes.observed_value_hash(kind, second) == hashes.desired_value_hash(kind, changed)
-    account.run(build_drop(kind, target))
+    account.run(kind.build_drop(target))
     assert account.observe(kind, target) is None
 
 
@@ -167,4 +166,4 @@ def test_create_does_not_replace_existing_masking_policy() -> None:
     fields = {"tableName": "DB.S.TBL", "columnName": "C", "policyName": "DB.S.P"}
     spec = kind.spec.model_validate(fields)
     with pytest.raises(AssertionError, match="already"):
-        account.run(build_create(kind, target_of(kind, spec), spec))
+        account.run(kind.build_create(target_of(kind, spec), spec))

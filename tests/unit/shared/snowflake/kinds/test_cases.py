@@ -34,15 +34,15 @@ from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipPro
 from freehold.snowflake.client.show_cache import enclosing_scope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import parse_bulk_grant
-from freehold.snowflake.model.kind import NO_TIMESTAMP, Kind
-from freehold.snowflake.model.observation import Observation, Parameter
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
-from freehold.snowflake.planner.statements import build_alter, build_create, build_create_or_alter, build_drop
+from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
 from tests.harness.kind_cases import case_spec, case_targets
@@ -93,16 +93,16 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         _check_statements(case["asks"], [bulk_grants[0].query])
         targets = [kind.target_for(binding) for each in bulk_grants for binding in each.expand(case["objects"])]
     if "create" in case:
-        _check_statements(case["create"], [build_create(kind, each, spec) for each in targets])
+        _check_statements(case["create"], [kind.build_create(each, spec) for each in targets])
         if "drop" in case:
-            _check_statements(case["drop"], [build_drop(kind, each, case.get("show")) for each in targets])
+            _check_statements(case["drop"], [kind.build_drop(each, case.get("show")) for each in targets])
         return
     if "old" in case:
         old = kind.spec.model_validate(case["old"])
         assert [each.name for each, *_ in diff.changes_requiring_recreate(kind, old, spec)] == case["recreate"]
         return
     if "adopt" in case:
-        assert kind.adoptable(Observation(case["adopt"])) == case["refused"]
+        assert kind.adoption.check(Observation(case["adopt"])) == case["refused"]
         return
     if "content" in case:
         _check_drop_blockers(kind, target, case)
@@ -148,7 +148,7 @@ def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any])
     decision: object
     if case.get("deleted"):
         decision = decide_deletion(reconcile_input, observed)
-        sent = [build_drop(kind, target, row)] if isinstance(decision, Drop) else []
+        sent = [kind.build_drop(target, row)] if isinstance(decision, Drop) else []
     else:
         reconcile_input, next_step = simulate(reconcile_input, observed)
         decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))
@@ -179,8 +179,8 @@ def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
 
 def _check_drop_blockers(kind: Kind, target: Target, case: dict[str, Any]) -> None:
     """Check the queries that run before DROP and the blockers derived from their rows."""
-    assert [each.query(target).text for each in kind.content] == list(case["content"])
-    results = zip(kind.content, case["content"].values(), strict=True)
+    assert [each.query(target).text for each in kind.drop.blockers] == list(case["content"])
+    results = zip(kind.drop.blockers, case["content"].values(), strict=True)
     assert [each.name(row) for each, rows in results for row in rows if each.is_blocking(row)] == case["keeps"]
     for query in case["content"]:
         parse(query, TYPES)
@@ -194,15 +194,15 @@ def test_every_case_file_belongs_to_a_kind() -> None:
     assert {path.stem for path in CASES.glob("*.yaml")} == {kind.name.lower() for kind in KINDS.values()}
 
 
-@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if kind.content], ids=lambda kind: kind.name)
+@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if kind.drop.blockers], ids=lambda kind: kind.name)
 def test_drop_blocker_queries_parse(kind: Kind) -> None:
-    target = kind.target(("A", "B", "C")[: kind.level.value])
-    for blocker in kind.content:
+    target = kind.target(("A", "B", "C")[: kind.scope.value])
+    for blocker in kind.drop.blockers:
         parse(blocker.query(target).text, TYPES)
 
 
-@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.slots], ids=lambda kind: kind.name)
+@pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.has_bindings], ids=lambda kind: kind.name)
 def test_paginated_show_queries_parse(kind: Kind) -> None:
-    scope = enclosing_scope(kind, kind.target(("A", "B", "C")[: kind.level.value]))
+    scope = enclosing_scope(kind, kind.target(("A", "B", "C")[: kind.scope.value]))
     for after in (None, "LAST"):
         parse(scope.page_query(after).text, TYPES)

@@ -11,7 +11,6 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import find_secret_references, with_secret_values
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.planner import diff, hashes, statements, validation
-from freehold.snowflake.planner.statements import build_create
 
 CANARY = "canary-9f2c"
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
@@ -39,7 +38,7 @@ def test_task_statement_and_config_are_redacted(fields: dict[str, Any], row: dic
     observation = Observation({"name": "X", "state": "suspended", "predecessors": "[]", **row}, {}, {"graph": ()})
     diffs = diff.diff_fields(kind, spec, observation, ("config", "sqlStatement"))
     steps = statements.build_alter(kind, target, spec, observation, diffs)
-    created = build_create(kind, target, spec)
+    created = kind.build_create(target, spec)
     assert steps
     messages = [form for each in diffs for form in (each.corrected_message, str(each))]
     outputs = (*messages, *map(repr, steps), *(str(step.statement) for step in steps), str(created), repr(spec))
@@ -68,7 +67,7 @@ def test_secret_value_in_field_group_is_tracked_by_version_and_redacted() -> Non
     ]
     before, after = (hashes.field_hashes(kind, each) for each in fields)
     assert hashes.changed_fields(before, after) >= {"credentials"}
-    created = build_create(kind, kind.target(("D", "S", "X")), fields[0])
+    created = kind.build_create(kind.target(("D", "S", "X")), fields[0])
     assert created.text.count(CANARY) == 2
     observation = Observation({"has_credentials": "N", "url": "s3://b/"})
     (difference,) = diff.diff_fields(kind, fields[0], observation, ())

@@ -91,8 +91,8 @@ def test_reference_to_other_container_resolves_to_qualified_name(kind: Kind) -> 
         if reference is None or each.property.resolves_to in derived:
             continue
         target = KINDS.get(reference.kind)
-        if target is not None and target.level is not Scope.ACCOUNT and each.property.change is not Change.IDENTITY:
-            containers = target.level.value - 1
+        if target is not None and target.scope is not Scope.ACCOUNT and each.property.change is not Change.IDENTITY:
+            containers = target.scope.value - 1
             assert reference.qualified or len(reference.container_fields) == containers, each.name
 
 

@@ -10,14 +10,14 @@ import pytest
 from freehold.api.common import Name
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import clause, comment, object_name, parameter
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Parameter, column
 from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff, statements
-from freehold.snowflake.planner.statements import build_create
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
 
@@ -141,14 +141,13 @@ class ThingSpec(SnowflakeSpec):
     """Body of the object."""
 
 
-THING = Kind(
+THING = ObjectKind(
     spec=ThingSpec,
     domain=Domain.SCHEMA,
-    object_type="THING",
-    level=Scope.ACCOUNT,
+    type=ObjectType("THING", Scope.ACCOUNT),
     holds_data=False,
-    parameters=True,
-    create_or_alter=True,
+    show=ShowOptions(parameters=True),
+    alter=AlterOptions(create_or_alter=True),
 )
 
 REDEFINITION_CASES = [
@@ -225,7 +224,7 @@ def test_recreation_is_required_if_create_or_alter_is_unsupported() -> None:
 
 def test_create_omits_fields_that_only_create_or_alter_accepts() -> None:
     desired = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
-    assert build_create(THING, THING.target(("X",)), desired).text == "CREATE THING \"X\" BODY = 'b'"
+    assert THING.build_create(THING.target(("X",)), desired).text == "CREATE THING \"X\" BODY = 'b'"
 
 
 PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": "CREATE VIEW V AS SELECT ID FROM T"}

@@ -11,11 +11,11 @@ import pytest
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
+from freehold.snowflake.kinds.compute.warehouse import WAREHOUSE
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables._columns import DETAIL
-from freehold.snowflake.model.capabilities import DropBlocker
-from freehold.snowflake.model.kind import NO_TIMESTAMP
-from freehold.snowflake.model.observation import Observation, Parameter
+from freehold.snowflake.model.capabilities import Broken, DropBlocker, DropOptions, Health, Unmanageable
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
 from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff
@@ -286,7 +286,7 @@ def test_drop_blocker(kind: str, content: tuple[str, ...], complete: bool, force
 
 def test_unforceable_blocker_applies_despite_force_destroy() -> None:
     unforceable = DropBlocker(lambda target: target.name, forceable=False, complete=True, remedy="give it away")
-    kind = replace(KINDS["Warehouse"], content=(unforceable,))
+    kind = replace(WAREHOUSE, drop=DropOptions(blockers=(unforceable,)))
     assert blockers_to_check(kind, force=True) == (unforceable,)
     owner = replace(reconcile_input("Warehouse", {}, CREATED), kind=kind)
     assert drop_blocker(owner, [(unforceable, ())], complete=False) is None
@@ -308,7 +308,7 @@ FORCE_NEW_DONE = {
 }
 
 KIND_WITH_HEALTH_CHECK = replace(
-    KINDS["Warehouse"], ailment=lambda observation: str(observation.row["comment"]) or None
+    WAREHOUSE, health=Health(check=lambda seen: Broken(str(seen.row["comment"])) if seen.row["comment"] else None)
 )
 
 HEALTH_CASES = [
@@ -342,7 +342,9 @@ def test_broken_object_is_recreated_only_with_force_new(
 
 @pytest.mark.parametrize("force_new_hash", [None, "hash"])
 def test_unmanageable_object_is_neither_altered_nor_recreated(force_new_hash: str | None) -> None:
-    kind = replace(KINDS["Warehouse"], disowned=lambda observation: f"has comment {observation.row['comment']}")
+    kind = replace(
+        WAREHOUSE, health=Health(check=lambda observation: Unmanageable(f"has comment {observation.row['comment']}"))
+    )
     inputs = reconcile_input("Warehouse", {"comment": "ours"}, CREATED, force_new_hash=force_new_hash, spec_hash="hash")
     decision = decide(replace(inputs, kind=kind), COMMENTED)
     assert isinstance(decision, Blocked)
@@ -352,7 +354,7 @@ def test_unmanageable_object_is_neither_altered_nor_recreated(force_new_hash: st
 
 @pytest.mark.parametrize("veto", [None, "may hold the only copy"])
 def test_drop_veto_blocks_deletion_of_owned_object(veto: str | None) -> None:
-    kind = replace(KINDS["Warehouse"], spared=lambda _observation: veto)
+    kind = replace(WAREHOUSE, drop=DropOptions(veto=lambda _observation: veto))
     decision = decide_deletion(replace(reconcile_input("Warehouse", {}, CREATED), kind=kind), COMMENTED)
     if veto is None:
         assert isinstance(decision, Drop)

@@ -69,7 +69,7 @@ def test_shared_or_replica_database_is_not_adoptable(
     row: dict[str, str], replication: tuple[dict[str, str], ...], expected: str | None
 ) -> None:
     details = {"account": ({"region": "AWS_EU_CENTRAL_1", "locator": "FH1"},), "replication": replication}
-    reason = KINDS["Database"].adoptable(Observation({"name": "DB", **row}, {}, details))
+    reason = KINDS["Database"].adoption.check(Observation({"name": "DB", **row}, {}, details))
     assert (reason is None) if expected is None else (reason is not None and expected in reason)
 
 

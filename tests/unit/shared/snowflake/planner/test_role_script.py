@@ -12,7 +12,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.planner.role_script import AbsenceProof, ScriptGrant, render_script, required_grants
-from freehold.snowflake.planner.statements import create_privilege
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.sql.errors import SqlError
@@ -24,7 +23,7 @@ FOREIGN_SCHEMA = ("OTHERS", "RAW")
 """A schema that another role owns."""
 RUNNER = CliRunner()
 
-CREATED = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
+CREATED = [kind for kind in KINDS.values() if kind.create_privilege]
 
 
 class Account:
@@ -65,15 +64,15 @@ def _without_privileges(line: str, privileges: Collection[str]) -> str:
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
-    return (*FOREIGN_SCHEMA[: kind.level.value - 1], "MINE")
+    return (*FOREIGN_SCHEMA[: kind.scope.value - 1], "MINE")
 
 
 @pytest.mark.parametrize("kind", CREATED, ids=lambda kind: kind.name)
 def test_role_can_create_every_kind_only_with_its_privilege(kind: Kind) -> None:
     statement = create_statement(kind, _parts(kind))
-    container = "account" if kind.level is Scope.ACCOUNT else kind.level.name.lower()
+    container = "account" if kind.scope is Scope.ACCOUNT else kind.scope.name.lower()
     assert f"operate on {container} " not in Account().privilege_error(statement)
-    assert f"operate on {container} " in Account(without=[create_privilege(kind)]).privilege_error(statement)
+    assert f"operate on {container} " in Account(without=[str(kind.create_privilege)]).privilege_error(statement)
 
 
 @pytest.mark.parametrize(

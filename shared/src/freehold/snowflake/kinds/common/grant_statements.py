@@ -16,7 +16,8 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import inherited_grants, object_references
 from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.kinds.common.role_assignments import grant_statement, normalize_type, revoke_statement
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -294,11 +295,11 @@ def _revoke_privilege(binding: Binding, force: bool) -> Sql:
 
 
 GRANT_STATEMENTS = BindingStatements(
-    show=_grant_query,
-    fills=_matches_grant,
-    fill=grant_statement,
-    empty=_revoke_privilege,
-    refused=_permission_hint,
-    granted=True,
+    list_query=_grant_query,
+    matches=_matches_grant,
+    bind=grant_statement,
+    unbind=_revoke_privilege,
+    permission_hint=_permission_hint,
+    is_grant=True,
 )
 """Statements that list, grant and revoke privileges."""

@@ -4,7 +4,7 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Binding
 from freehold.snowflake.kinds.common.role_assignments import normalize_type
-from freehold.snowflake.model.kind import ListQuery
+from freehold.snowflake.model.capabilities import ListQuery
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.securables import type_for_plural

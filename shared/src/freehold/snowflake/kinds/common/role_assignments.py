@@ -7,9 +7,9 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import custom
-from freehold.snowflake.model.kind import BindingStatements, ListQuery
 from freehold.snowflake.model.observation import Row, column
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql import bindings
@@ -85,6 +85,10 @@ def _revoke_assignment(binding: Binding, force: bool) -> Sql:
 
 
 ASSIGNMENT_STATEMENTS = BindingStatements(
-    show=_assignment_query, fills=_matches_assignment, fill=grant_statement, empty=_revoke_assignment, granted=True
+    list_query=_assignment_query,
+    matches=_matches_assignment,
+    bind=grant_statement,
+    unbind=_revoke_assignment,
+    is_grant=True,
 )
 """Statements that list, grant and revoke role assignments."""

@@ -14,9 +14,10 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Number
 from freehold.snowflake.model.fields import object_name, prop, ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, TO_NULL, set_to
 from freehold.snowflake.model.references import Scope
@@ -202,23 +203,23 @@ def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
     return ("spec.triggers: without them nothing happens when creditQuota is used up",)
 
 
-RESOURCE_MONITOR = Kind(
+RESOURCE_MONITOR = ObjectKind(
     spec=ResourceMonitorSpec,
     domain=Domain.ACCOUNT,
-    object_type="RESOURCE MONITOR",
-    level=Scope.ACCOUNT,
+    type=ObjectType("RESOURCE MONITOR", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
     holds_data=False,
-    shown_in_pages=False,
-    created_by="ACCOUNTADMIN",
-    separator=" ",
-    introduction="WITH",
-    # Snowflake requires frequency and start time together, and sometimes rejects a change of only the triggers.
-    companions={
-        "frequency": ("startTimestamp",),
-        "startTimestamp": ("frequency",),
-        "triggers": ("creditQuota",),
-    },
-    volatile=frozenset({"used_credits", "remaining_credits"}),
+    show=ShowOptions(paginated=False),
+    status=StatusOptions(volatile={"used_credits", "remaining_credits"}),
+    create=CreateOptions(before_properties="WITH"),
+    alter=AlterOptions(
+        separator=" ",
+        # Snowflake requires frequency and start time together, and sometimes rejects a change of only the triggers.
+        set_together={
+            "frequency": ("startTimestamp",),
+            "startTimestamp": ("frequency",),
+            "triggers": ("creditQuota",),
+        },
+    ),
     rules=(
         Rule(
             "has(self.frequency) == has(self.startTimestamp)",
@@ -246,5 +247,5 @@ RESOURCE_MONITOR = Kind(
             "triggers",
         ),
     ),
-    advice=_warnings,
+    warnings=_warnings,
 )

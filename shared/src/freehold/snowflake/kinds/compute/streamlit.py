@@ -12,9 +12,10 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import handlers
+from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref, unsupported
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_column
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
@@ -221,19 +222,20 @@ def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
     return tuple(warnings)
 
 
-STREAMLIT = Kind(
+STREAMLIT = ObjectKind(
     spec=StreamlitSpec,
     domain=Domain.SCHEMA,
-    object_type="STREAMLIT",
-    level=Scope.SCHEMA,
+    type=ObjectType("STREAMLIT", Scope.SCHEMA),
     # Edits made in Snowsight are stored only in the app.
     holds_data=True,
     short_names=("slt",),
-    separator=" ",
-    details={_DETAIL: Target.describe},
-    outputs={"urlId": lambda observation: observation.row.get("url_id")},
-    # A container runtime requires a compute pool in the same statement.
-    companions={"runtimeName": ("computePool",)},
+    queries=(Query(_DETAIL, Target.describe),),
+    status=StatusOptions(outputs={"urlId": lambda observation: observation.row.get("url_id")}),
+    alter=AlterOptions(
+        separator=" ",
+        # A container runtime requires a compute pool in the same statement.
+        set_together={"runtimeName": ("computePool",)},
+    ),
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("from", "stageRef", "rootLocation"),
@@ -256,6 +258,6 @@ STREAMLIT = Kind(
             "mainFile",
         ),
     ),
-    faults=lambda spec: tuple(handlers.secret_errors(spec.secrets or ())),
-    advice=_warnings,
+    validate=lambda spec: handlers.secret_errors(spec.secrets or ()),
+    warnings=_warnings,
 )

@@ -17,14 +17,16 @@ from freehold.base import sql
 from freehold.base.identifiers import split, split_name_list
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, Number
 from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.model.suspension import Command, Suspension
 
 ADAPTIVE = "ADAPTIVE"
 INTERACTIVE = "INTERACTIVE"
@@ -327,28 +329,12 @@ class WarehouseSpec(SnowflakeSpec):
     """Tag values by tag name."""
 
 
-def _suspend_for_type_change(
-    target: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
-) -> tuple[Step, ...]:
-    """Wrap a type change in SUSPEND and RESUME, because older accounts reject it on a running warehouse.
-
-    The warehouse is resumed even if the change fails.
-    """
-    changes = (each for each in differences if each.name == "warehouseType")
+def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
+    """Return True for a type change, which older accounts reject on a running warehouse."""
+    changes = (each for each in diffs if each.name == "warehouseType")
     old, new = next(((each.observed, each.desired or "STANDARD") for each in changes), (None, None))
     # An adaptive warehouse is enabled or disabled instead. It supports neither SUSPEND nor RESUME.
-    if old == new or ADAPTIVE in (old, new) or observation.row.get("state") == "SUSPENDED":
-        return steps
-    suspend = Step(
-        target.alter(sql.keywords("SUSPEND")),
-        ignored_error=IgnoredError(ALREADY_SUSPENDED),
-        wait_for=("state", "SUSPENDED"),
-    )
-    return (suspend, *steps, Step(_resume(target), resumes=target))
-
-
-def _resume(warehouse: Target) -> Sql:
-    return warehouse.alter(sql.keywords("RESUME IF SUSPENDED"))
+    return old != new and ADAPTIVE not in (old, new)
 
 
 def _warnings(spec: WarehouseSpec) -> Iterator[str]:
@@ -362,20 +348,15 @@ def _warnings(spec: WarehouseSpec) -> Iterator[str]:
         )
 
 
-WAREHOUSE = Kind(
+WAREHOUSE = ObjectKind(
     spec=WarehouseSpec,
     domain=Domain.ACCOUNT,
-    object_type="WAREHOUSE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("WAREHOUSE", Scope.ACCOUNT),
     holds_data=False,
     short_names=("wh",),
-    shown_in_pages=False,
-    create_or_alter=True,
-    parameters=True,
-    separator=" ",
-    rules=RULES,
-    volatile=frozenset(
-        {
+    show=ShowOptions(paginated=False, parameters=True),
+    status=StatusOptions(
+        volatile={
             "state",
             "started_clusters",
             "running",
@@ -392,11 +373,22 @@ WAREHOUSE = Kind(
             "suspended",
         }
     ),
-    create_prefix=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
-    # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
-    companions={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
-    void=lambda spec: INAPPLICABLE_FIELDS.get(spec.warehouse_type or "STANDARD", ()),
-    around_alter=_suspend_for_type_change,
-    resume=_resume,
-    advice=lambda spec: tuple(_warnings(spec)),
+    create=CreateOptions(
+        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None
+    ),
+    alter=AlterOptions(
+        separator=" ",
+        create_or_alter=True,
+        # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
+        set_together={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
+        inapplicable=lambda spec: INAPPLICABLE_FIELDS.get(spec.warehouse_type or "STANDARD", ()),
+    ),
+    suspension=Suspension(
+        is_running=lambda observation: observation.row.get("state") != "SUSPENDED",
+        needed_for=_changes_type,
+        suspend=Command("SUSPEND", ignored_error=IgnoredError(ALREADY_SUSPENDED), wait_for=("state", "SUSPENDED")),
+        resume=Command("RESUME IF SUSPENDED"),
+    ),
+    rules=RULES,
+    warnings=_warnings,
 )

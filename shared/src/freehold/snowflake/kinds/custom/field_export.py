@@ -88,15 +88,15 @@ def serialize_value(value: object) -> str:
 
 
 def _sensitive_paths(kind: Kind) -> Iterator[StatusPath]:
-    yield from (("showOutput", column) for column in kind.sensitive)
+    yield from (("showOutput", column) for column in kind.status.sensitive)
     # Outputs are identifiers that a cloud provider is configured to trust.
-    yield from (("outputs", name) for name in kind.outputs)
+    yield from (("outputs", name) for name in kind.status.outputs)
     for field in kind.fields:
         prop, column = field.property, field.property.source.removeprefix(_SHOW_PREFIX)
         from_show = prop.source.startswith(_SHOW_PREFIX)
         if from_show and (prop.secret or prop.check in _CODE_CHECKS or column in _SENSITIVE_COLUMNS):
             yield ("showOutput", column)
-        if field.name in kind.sensitive:
+        if field.name in kind.status.sensitive:
             yield ("parameters", field.name)
         if prop.secret:
             # These hashes are short or cover little input, so the secret could be guessed from them.

@@ -218,7 +218,7 @@ def _kind_created_by(words: tuple[str, ...]) -> str | None:
     stripped = [word for word in words[:6] if word not in _MODIFIERS]
     for kind in sorted(KINDS.values(), key=lambda each: -len(each.object_type)):
         type_words = kind.object_type.split()
-        if kind.slots is None and stripped[: len(type_words)] == type_words:
+        if not kind.has_bindings and stripped[: len(type_words)] == type_words:
             return kind.name
     return None
 

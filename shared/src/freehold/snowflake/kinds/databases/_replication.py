@@ -6,29 +6,29 @@ therefore identified by region and account locator.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from typing import Annotated
 
 from pydantic import StringConstraints
 
 from freehold.base import sql
-from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
-from freehold.snowflake.model.property import Target
 
 _REPLICATION, _ACCOUNT = "replication", "account"
 
-REPLICATION_QUERIES: Mapping[str, Callable[[Target], Sql]] = {
-    _REPLICATION: lambda target: sql.sql("SHOW REPLICATION DATABASES LIKE {name}", name=sql.like(target.parts[-1])),
-    _ACCOUNT: lambda _target: sql.keywords("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR"),
-}
+REPLICATION_QUERIES = (
+    Query(
+        _REPLICATION, lambda target: sql.sql("SHOW REPLICATION DATABASES LIKE {name}", name=sql.like(target.parts[-1]))
+    ),
+    Query(_ACCOUNT, lambda _target: sql.keywords("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR")),
+)
 """Detail queries that `find_local_row` requires."""
 
 
 def find_local_row(observation: Observation) -> Row | Unknown | None:
     """Return the row of the observed database, None if it is not replicated, or UNKNOWN if it was not queried."""
     details = observation.details or {}
-    if not details.keys() >= REPLICATION_QUERIES.keys():
+    if not details.keys() >= {_REPLICATION, _ACCOUNT}:
         return UNKNOWN
     if not details[_REPLICATION]:
         return None

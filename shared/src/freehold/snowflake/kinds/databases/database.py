@@ -24,10 +24,18 @@ from freehold.snowflake.kinds.databases._replication import (
     find_local_row,
     is_primary,
 )
-from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    CreateOptions,
+    DropBlocker,
+    DropOptions,
+    ObjectType,
+    ShowOptions,
+)
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.references import Scope
@@ -127,7 +135,7 @@ class DatabaseSpec(ContainerSpec):
         observe=_observe_replication,
         source="replication",
         codec=ReplicationCodec(),
-        details=tuple(REPLICATION_QUERIES),
+        details=tuple(query.name for query in REPLICATION_QUERIES),
     )
     """Replication to other accounts of the organization; needs ACCOUNTADMIN."""
     comment: str | None = comment()
@@ -164,30 +172,29 @@ def _adoption_blocker(observation: Observation) -> str | None:
     return None
 
 
-DATABASE = Kind(
+DATABASE = ObjectKind(
     spec=DatabaseSpec,
     domain=Domain.ACCOUNT,
-    object_type="DATABASE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("DATABASE", Scope.ACCOUNT),
     holds_data=True,
-    history=True,
     short_names=("db",),
-    create_or_alter=True,
-    parameters=True,
     privileges=CONTAINER_PRIVILEGES,
-    rules=CONTAINER_RULES,
-    details=REPLICATION_QUERIES,
-    after_create=_drop_public_schema,
-    # Every database has INFORMATION_SCHEMA and PUBLIC, so they do not block a drop while empty.
-    content=(
-        DropBlocker(
-            lambda target: sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=target.name),
-            is_blocking=lambda row: row["name"] not in ("INFORMATION_SCHEMA", "PUBLIC"),
-        ),
-        DropBlocker(lambda target: sql.sql("SHOW DATABASE ROLES IN DATABASE {name}", name=target.name)),
-        *container_drop_blockers("DATABASE"),
+    queries=REPLICATION_QUERIES,
+    show=ShowOptions(history=True, parameters=True),
+    create=CreateOptions(post_create=_drop_public_schema),
+    alter=AlterOptions(create_or_alter=True),
+    drop=DropOptions(
+        # Every database has INFORMATION_SCHEMA and PUBLIC, so they do not block a drop while empty.
+        blockers=(
+            DropBlocker(
+                lambda target: sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=target.name),
+                is_blocking=lambda row: row["name"] not in ("INFORMATION_SCHEMA", "PUBLIC"),
+            ),
+            DropBlocker(lambda target: sql.sql("SHOW DATABASE ROLES IN DATABASE {name}", name=target.name)),
+            *container_drop_blockers("DATABASE"),
+        )
     ),
-    adoptable=_adoption_blocker,
-    adoption_details=frozenset(REPLICATION_QUERIES),
-    advice=telemetry_warnings,
+    adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
+    rules=CONTAINER_RULES,
+    warnings=telemetry_warnings,
 )

@@ -15,9 +15,10 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
     container_drop_blockers,
     telemetry_warnings,
 )
+from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import comment, custom, immutable, keyword, object_name, parameter, ref, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import option
 from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.references import Scope
@@ -55,23 +56,23 @@ class SchemaSpec(ContainerSpec):
     """Tag values by tag name."""
 
 
-SCHEMA = Kind(
+SCHEMA = ObjectKind(
     spec=SchemaSpec,
     domain=Domain.SCHEMA,
-    object_type="SCHEMA",
-    level=Scope.DATABASE,
-    create_or_alter=True,
+    type=ObjectType("SCHEMA", Scope.DATABASE),
     holds_data=True,
-    history=True,
-    parameters=True,
     privileges=CONTAINER_PRIVILEGES,
+    show=ShowOptions(history=True, parameters=True),
+    alter=AlterOptions(create_or_alter=True),
+    drop=DropOptions(blockers=container_drop_blockers("SCHEMA")),
+    adoption=Adoption(
+        # Snowflake creates a PUBLIC schema in every new database.
+        builtin_names={"PUBLIC"}
+    ),
     rules=(
         exactly_one("databaseRef", "databaseName"),
         Rule("self.name != 'INFORMATION_SCHEMA'", "INFORMATION_SCHEMA is reserved by Snowflake", "name"),
         *CONTAINER_RULES,
     ),
-    content=container_drop_blockers("SCHEMA"),
-    # Snowflake creates a PUBLIC schema in every new database.
-    adopts=frozenset({"PUBLIC"}),
-    advice=telemetry_warnings,
+    warnings=telemetry_warnings,
 )

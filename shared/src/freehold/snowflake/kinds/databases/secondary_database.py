@@ -17,9 +17,10 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 )
 from freehold.snowflake.kinds.databases import database
 from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
+from freehold.snowflake.model.capabilities import Adoption, DropOptions, Health, ObjectType, ShowOptions, Unmanageable
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, custom, keyword, object_name, prop
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import KEEP, ClausePosition
 from freehold.snowflake.model.references import Scope
@@ -78,7 +79,7 @@ class SecondaryDatabaseSpec(ContainerSpec):
         codec=_PrimaryCodec(),
         clause=_replica_clause,
         position=ClausePosition.AFTER_NAME,
-        details=tuple(REPLICATION_QUERIES),
+        details=tuple(query.name for query in REPLICATION_QUERIES),
         reset=KEEP,
         recreate_when=operator.ne,
         check=_parse_primary,
@@ -110,6 +111,11 @@ def _unmanageable_reason(observation: Observation) -> str | None:
     )
 
 
+def _check_health(observation: Observation) -> Unmanageable | None:
+    reason = _unmanageable_reason(observation)
+    return Unmanageable(reason) if reason else None
+
+
 def _drop_veto(observation: Observation) -> str | None:
     """Return the reason not to drop the database, or None if it is confirmed to be a replica.
 
@@ -139,22 +145,18 @@ def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
     return telemetry_warnings(spec)
 
 
-SECONDARY_DATABASE = Kind(
+SECONDARY_DATABASE = ObjectKind(
     spec=SecondaryDatabaseSpec,
     domain=Domain.ACCOUNT,
-    object_type="DATABASE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("DATABASE", Scope.ACCOUNT),
     holds_data=True,
-    history=True,
     short_names=("secdb",),
-    parameters=True,
     privileges=CONTAINER_PRIVILEGES,
+    queries=REPLICATION_QUERIES,
+    show=ShowOptions(history=True, parameters=True),
+    drop=DropOptions(blockers=database.DATABASE.drop.blockers, veto=_drop_veto),
+    adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
+    health=Health(check=_check_health, queries=REPLICATION_QUERIES),
     rules=CONTAINER_RULES,
-    details=REPLICATION_QUERIES,
-    content=database.DATABASE.content,
-    disowned=_unmanageable_reason,
-    spared=_drop_veto,
-    adoptable=_adoption_blocker,
-    adoption_details=frozenset(REPLICATION_QUERIES),
-    advice=_warnings,
+    warnings=_warnings,
 )

@@ -11,10 +11,10 @@ from freehold.api.common import Name
 from freehold.api.resource import Domain, only_when
 from freehold.base import sql
 from freehold.snowflake.kinds.databases._replication import AccountIdentifier
-from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.capabilities import AlterOptions, DropBlocker, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean, Codec
 from freehold.snowflake.model.fields import comment, items, object_name, prop, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
 from freehold.snowflake.model.references import Scope
@@ -121,27 +121,30 @@ def _validate(spec: ShareSpec) -> Iterator[str]:
         yield f"spec.accounts: {duplicates[0]} is listed twice: take one out"
 
 
-SHARE = Kind(
+SHARE = ObjectKind(
     spec=ShareSpec,
     domain=Domain.ACCOUNT,
-    object_type="SHARE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("SHARE", Scope.ACCOUNT),
     holds_data=False,
-    create_or_alter=True,
-    shown_to_all_seeing=False,
-    shown_with="IMPORT SHARE",
-    # An inbound share can have the same name.
-    shown_among=lambda row: row.get("kind") == "OUTBOUND",
-    # SHOW SHARES does not list every consumer account.
-    content=(
-        DropBlocker(
-            lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),
-            name=lambda row: f"account {row['grantee_name']}",
-            remedy="it would lose what it reads at once, so remove it from accounts first",
-            complete=True,
-        ),
-    ),
     privileges={"MANAGE SHARE TARGET": "accounts"},
-    faults=lambda spec: tuple(_validate(spec)),
+    show=ShowOptions(
+        # An inbound share can have the same name.
+        row_filter=lambda row, _account: row.get("kind") == "OUTBOUND",
+        required_privilege="IMPORT SHARE",
+        proves_absence=False,
+    ),
+    alter=AlterOptions(create_or_alter=True),
+    drop=DropOptions(
+        # SHOW SHARES does not list every consumer account.
+        blockers=(
+            DropBlocker(
+                lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),
+                name=lambda row: f"account {row['grantee_name']}",
+                remedy="it would lose what it reads at once, so remove it from accounts first",
+                complete=True,
+            ),
+        )
+    ),
     rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions is about accounts: add these"),),
+    validate=_validate,
 )

@@ -13,9 +13,10 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, ContainerSpec
+from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, object_name, prop, tags, unsupported
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Property, spec_fields
 from freehold.snowflake.model.references import Scope
@@ -105,12 +106,14 @@ class SharedDatabaseSpec(ContainerSpec):
     """Tag values by tag name."""
 
 
-def _pending_reason(observation: Observation) -> str | None:
+def _check_health(observation: Observation) -> Pending | None:
     """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
     origin = observation.row.get("origin")
     if origin == _REVOKED:
-        return "can't be read any more, since the account that it comes from has withdrawn the share: ask who runs that"
-    return None if origin else "can't be read yet, since Snowflake doesn't tell its share so far"
+        return Pending(
+            "can't be read any more, since the account that it comes from has withdrawn the share: ask who runs that"
+        )
+    return None if origin else Pending("can't be read yet, since Snowflake doesn't tell its share so far")
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
@@ -129,19 +132,18 @@ def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
     )
 
 
-SHARED_DATABASE = Kind(
+SHARED_DATABASE = ObjectKind(
     spec=SharedDatabaseSpec,
     domain=Domain.ACCOUNT,
-    object_type="DATABASE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("DATABASE", Scope.ACCOUNT),
     # The data belongs to the provider account and survives a drop.
     holds_data=False,
     short_names=("sdb",),
-    parameters=True,
     privileges={"IMPORT SHARE": "", "IMPORT LISTING": "fromListing", **CONTAINER_PRIVILEGES},
-    alterable=frozenset({"comment"}),
+    show=ShowOptions(parameters=True),
+    alter=AlterOptions(only={"comment"}),
+    adoption=Adoption(check=_adoption_blocker),
+    health=Health(check=_check_health),
     rules=(exactly_one("fromShare", "fromListing"),),
-    faults=_validate,
-    unready=_pending_reason,
-    adoptable=_adoption_blocker,
+    validate=_validate,
 )

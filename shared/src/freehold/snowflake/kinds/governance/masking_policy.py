@@ -9,10 +9,11 @@ import orjson
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
+from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
 from freehold.snowflake.model.fields import clause, comment, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.sql import datatypes
@@ -62,16 +63,15 @@ def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:
     return errors
 
 
-MASKING_POLICY = Kind(
+MASKING_POLICY = ObjectKind(
     spec=MaskingPolicySpec,
     domain=Domain.SCHEMA,
-    object_type="MASKING POLICY",
-    level=Scope.SCHEMA,
+    type=ObjectType("MASKING POLICY", Scope.SCHEMA),
     holds_data=False,
     short_names=("mp",),
+    queries=(DESCRIBE,),
+    drop=DropOptions(blockers=(_policy_body.ATTACHMENT_BLOCKER,)),
     rules=IN_SCHEMA_RULES,
-    details={_policy_body.DETAIL: Target.describe},
-    content=(_policy_body.ATTACHMENT_BLOCKER,),
-    faults=_validate,
-    advice=_policy_body.signature_warnings,
+    validate=_validate,
+    warnings=_policy_body.signature_warnings,
 )

@@ -14,12 +14,13 @@ from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Query
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import immutable, object_name, prop, qualified_name, ref, unsupported
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, Target
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 
@@ -160,19 +161,22 @@ def _validate(spec: MaskingPolicyApplicationSpec) -> Iterator[str]:
         yield f"spec.usingColumns: {duplicates[0]} is listed twice: take one out"
 
 
-MASKING_POLICY_APPLICATION = Kind(
+MASKING_POLICY_APPLICATION = BindingKind(
     spec=MaskingPolicyApplicationSpec,
     domain=Domain.SCHEMA,
-    object_type="MASKING POLICY APPLICATION",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="MASKING POLICY APPLICATION",
     short_names=("mpa",),
-    slots=_bindings,
-    privileges={"APPLY MASKING POLICY": ""},
-    filling=BindingStatements(
-        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("policy_name",), refill=_replace
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query,
+        matches=_matches,
+        bind=_set,
+        unbind=_unset,
+        value_fields=("policyName",),
+        rebind=_replace,
     ),
-    details={column_policies.DETAIL: _references_query},
+    privileges={"APPLY MASKING POLICY": ""},
+    queries=(Query(column_policies.DETAIL, _references_query),),
     rules=(
         exactly_one("policyName", "policyRef"),
         exactly_one("tableName", "tableRef", "viewRef"),
@@ -187,5 +191,5 @@ MASKING_POLICY_APPLICATION = Kind(
             "objectType",
         ),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
 )

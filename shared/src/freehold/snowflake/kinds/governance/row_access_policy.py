@@ -5,9 +5,9 @@ from __future__ import annotations
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
+from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
 from freehold.snowflake.model.fields import comment, tags
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
@@ -25,16 +25,15 @@ class RowAccessPolicySpec(InSchemaSpec):
     """Tag values by tag name."""
 
 
-ROW_ACCESS_POLICY = Kind(
+ROW_ACCESS_POLICY = ObjectKind(
     spec=RowAccessPolicySpec,
     domain=Domain.SCHEMA,
-    object_type="ROW ACCESS POLICY",
-    level=Scope.SCHEMA,
+    type=ObjectType("ROW ACCESS POLICY", Scope.SCHEMA),
     holds_data=False,
     short_names=("rap",),
+    queries=(DESCRIBE,),
+    drop=DropOptions(blockers=(_policy_body.ATTACHMENT_BLOCKER,)),
     rules=IN_SCHEMA_RULES,
-    details={_policy_body.DETAIL: Target.describe},
-    content=(_policy_body.ATTACHMENT_BLOCKER,),
-    faults=_policy_body.signature_errors,
-    advice=_policy_body.signature_warnings,
+    validate=_policy_body.signature_errors,
+    warnings=_policy_body.signature_warnings,
 )

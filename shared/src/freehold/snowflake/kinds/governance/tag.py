@@ -16,9 +16,10 @@ from freehold.base.identifiers import split, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
+from freehold.snowflake.model.capabilities import AlterOptions, Detach, DropOptions, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Choice, Codec
 from freehold.snowflake.model.fields import comment, diffed, ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import (
     FOREIGN_VALUE_REMEDY,
@@ -303,14 +304,19 @@ def _unset_on_conflict_first(
     return steps
 
 
-TAG = Kind(
+_POLICIES = Query(column_policies.DETAIL, column_policies.references_query)
+
+TAG = ObjectKind(
     spec=TagSpec,
     domain=Domain.SCHEMA,
-    object_type="TAG",
-    level=Scope.SCHEMA,
+    type=ObjectType("TAG", Scope.SCHEMA),
     # Dropping a tag also removes its values from all objects.
     holds_data=True,
-    shown_in_pages=False,
+    privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},
+    queries=(_POLICIES,),
+    show=ShowOptions(paginated=False),
+    alter=AlterOptions(rewrite=_unset_on_conflict_first),
+    drop=DropOptions(detach=Detach(field=_POLICIES_FIELD, query=_POLICIES, plan=_detach_policies)),
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("maskingPolicies", "maskingPolicyRefs"),
@@ -325,10 +331,5 @@ TAG = Kind(
             "onConflict",
         ),
     ),
-    details={column_policies.DETAIL: column_policies.references_query},
-    cleared=_POLICIES_FIELD,
-    clear=_detach_policies,
-    around_alter=_unset_on_conflict_first,
-    privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
 )

@@ -15,11 +15,12 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.kinds.common.grant_statements import SecurableResolver, parse_object_name
 from freehold.snowflake.model import fields
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import immutable, prop, qualified_name, ref
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
@@ -179,18 +180,16 @@ def _warnings(spec: TagAssociationSpec) -> Iterator[str]:
             yield f"spec.objectName {spec.object_name!r} has no effect: the account is that of the ProviderConfig"
 
 
-TAG_ASSOCIATION = Kind(
+TAG_ASSOCIATION = BindingKind(
     spec=TagAssociationSpec,
     domain=Domain.SCHEMA,
-    object_type="TAG ASSOCIATION",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="TAG ASSOCIATION",
     short_names=("ta",),
-    slots=_bindings,
-    privileges={"APPLY TAG": ""},
-    filling=BindingStatements(
-        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("tag_value",), refill=_set
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query, matches=_matches, bind=_set, unbind=_unset, value_fields=("tagValue",), rebind=_set
     ),
+    privileges={"APPLY TAG": ""},
     rules=(
         exactly_one("tagName", "tagRef"),
         at_most_one("objectName", "objectRef"),
@@ -205,6 +204,6 @@ TAG_ASSOCIATION = Kind(
             "columnName",
         ),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: tuple(_warnings(spec)),
+    validate=_validate,
+    warnings=_warnings,
 )

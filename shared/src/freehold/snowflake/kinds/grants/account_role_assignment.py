@@ -10,8 +10,8 @@ from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.common import role_assignments
 from freehold.snowflake.kinds.common.role_assignments import grant_option
 from freehold.snowflake.model.fields import immutable, ref
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 
@@ -44,15 +44,13 @@ def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[st
     return (bindings.assignment(bindings.object_part("ROLE", *role), bindings.object_part(grantee_type, *name)),)
 
 
-ACCOUNT_ROLE_ASSIGNMENT = Kind(
+ACCOUNT_ROLE_ASSIGNMENT = BindingKind(
     spec=AccountRoleAssignmentSpec,
     domain=Domain.ACCOUNT,
-    object_type="ROLE ASSIGNMENT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="ROLE ASSIGNMENT",
     short_names=("ara",),
-    slots=_bindings,
-    filling=role_assignments.ASSIGNMENT_STATEMENTS,
+    bindings=_bindings,
+    statements=role_assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("roleName", "roleRef"),
         exactly_one("toRole", "toRoleRef", "toUser", "toUserRef"),

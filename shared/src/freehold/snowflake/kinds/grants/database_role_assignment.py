@@ -10,8 +10,8 @@ from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.common import role_assignments
 from freehold.snowflake.kinds.common.role_assignments import grant_option
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 
@@ -60,15 +60,13 @@ def _grantee_type(spec: DatabaseRoleAssignmentSpec) -> str:
 
 _GRANTEE_FIELDS = ("toRole", "toRoleRef", "toDatabaseRole", "toDatabaseRoleRef", "toShare", "toShareRef")
 
-DATABASE_ROLE_ASSIGNMENT = Kind(
+DATABASE_ROLE_ASSIGNMENT = BindingKind(
     spec=DatabaseRoleAssignmentSpec,
     domain=Domain.ACCOUNT,
-    object_type="DATABASE ROLE ASSIGNMENT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="DATABASE ROLE ASSIGNMENT",
     short_names=("dra",),
-    slots=_bindings,
-    filling=role_assignments.ASSIGNMENT_STATEMENTS,
+    bindings=_bindings,
+    statements=role_assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("databaseRole", "databaseRoleRef"),
         exactly_one(*_GRANTEE_FIELDS),

@@ -19,12 +19,13 @@ from freehold.snowflake.kinds.common import grant_statements, object_references
 from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects
 from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
 from freehold.snowflake.kinds.common.role_assignments import normalize_type
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Transfer
 from freehold.snowflake.model.codecs import Codec, Identifier
 from freehold.snowflake.model.fields import immutable, prop, ref
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import KEEP
-from freehold.snowflake.model.references import BindingsResolver, Scope
+from freehold.snowflake.model.references import BindingsResolver
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
@@ -261,8 +262,8 @@ def _transferred_object(binding: Binding) -> tuple[str, Named] | None:
     return None
 
 
-def _new_owners(spec: GrantOwnershipSpec) -> tuple[str, ...]:
-    return (spec.account_role,) if spec.account_role else ()
+def _new_owner(spec: GrantOwnershipSpec) -> str | None:
+    return spec.account_role
 
 
 def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
@@ -291,30 +292,30 @@ def _immutable_future_owner(owner: str) -> Rule:
     )
 
 
-GRANT_OWNERSHIP = Kind(
+GRANT_OWNERSHIP = BindingKind(
     spec=GrantOwnershipSpec,
     domain=Domain.ACCOUNT,
-    object_type="GRANT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="GRANT",
     short_names=("gown",),
-    slots=_bindings,
-    ending=_OwnershipDeletionSpec,
-    filling=BindingStatements(
-        show=_list_query,
-        fills=_matches,
-        fill=_grant,
-        empty=_revoke,
-        value=("account_role", "database_role"),
-        named=_revoke_target,
-        refill=_grant,
-        free=_is_owned_by,
-        granted=True,
-        takes_back=lambda spec: spec.on_delete == "ReturnToOperatorRole" and spec.future is None,
-        taken_back=_revert_spec,
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query,
+        matches=_matches,
+        bind=_grant,
+        unbind=_revoke,
+        value_fields=("accountRole", "databaseRole"),
+        unbind_target=_revoke_target,
+        rebind=_grant,
+        is_grant=True,
     ),
-    moves=_transferred_object,
-    recipients=_new_owners,
+    transfer=Transfer(
+        target=_transferred_object,
+        new_owner=_new_owner,
+        already_ours=_is_owned_by,
+        deletion_spec=_OwnershipDeletionSpec,
+        reverts_on_delete=lambda spec: spec.on_delete == "ReturnToOperatorRole" and spec.future is None,
+        revert_spec=_revert_spec,
+    ),
     rules=(
         exactly_one("objectType", "all", "future"),
         *object_references.RULES,
@@ -330,6 +331,6 @@ GRANT_OWNERSHIP = Kind(
             "objectType",
         ),
     ),
-    faults=lambda spec: tuple(object_references.reference_errors(spec.object_ref, spec.object_type)),
-    advice=_warnings,
+    validate=lambda spec: object_references.reference_errors(spec.object_ref, spec.object_type),
+    warnings=_warnings,
 )

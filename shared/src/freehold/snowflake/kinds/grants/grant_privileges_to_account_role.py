@@ -16,8 +16,8 @@ from freehold.snowflake.kinds.common.grant_fields import (
 )
 from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
 from freehold.snowflake.model.fields import immutable, ref
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
 
@@ -73,21 +73,19 @@ def _validate(spec: GrantPrivilegesToAccountRoleSpec) -> Iterator[str]:
     yield from grant_statements.grant_errors(spec, _securable_type(spec))
 
 
-GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = Kind(
+GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
     spec=GrantPrivilegesToAccountRoleSpec,
     domain=Domain.ACCOUNT,
-    object_type="GRANT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="GRANT",
     short_names=("gpar",),
-    slots=_bindings,
-    filling=grant_statements.GRANT_STATEMENTS,
+    bindings=_bindings,
+    statements=grant_statements.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("accountRole", "accountRoleRef"),
         exactly_one("onAccount", "onAccountObject", "onSchema", "onSchemaObject"),
         Rule("!has(self.onAccount) || self.onAccount", "onAccount is true or left out", "onAccount"),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
+    validate=_validate,
+    warnings=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
 )

@@ -12,8 +12,8 @@ from freehold.snowflake.kinds.common import grant_statements
 from freehold.snowflake.kinds.common.grant_fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
 
@@ -72,20 +72,18 @@ def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
             yield f"spec.privileges[{index}]: {privilege} can't be granted to a database role: grant it to an account role"
 
 
-GRANT_PRIVILEGES_TO_DATABASE_ROLE = Kind(
+GRANT_PRIVILEGES_TO_DATABASE_ROLE = BindingKind(
     spec=GrantPrivilegesToDatabaseRoleSpec,
     domain=Domain.ACCOUNT,
-    object_type="GRANT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="GRANT",
     short_names=("gpdr",),
-    slots=_bindings,
-    filling=grant_statements.GRANT_STATEMENTS,
+    bindings=_bindings,
+    statements=grant_statements.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("databaseRole", "databaseRoleRef"),
         exactly_one("onDatabase", "onDatabaseRef", "onSchema", "onSchemaObject"),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
+    validate=_validate,
+    warnings=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
 )

@@ -14,10 +14,11 @@ from freehold.snowflake.kinds.common import grant_statements
 from freehold.snowflake.kinds.common.grant_fields import PrivilegesSpec
 from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
 from freehold.snowflake.kinds.common.role_assignments import normalize_type, revoke_statement
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
 _FIELD_BY_TYPE = {
@@ -153,20 +154,18 @@ def _grant(binding: Binding, _spec: Any) -> sql.Sql:
     return sql.sql("GRANT {it}", it=sql.name_sql(binding))
 
 
-GRANT_PRIVILEGES_TO_SHARE = Kind(
+GRANT_PRIVILEGES_TO_SHARE = BindingKind(
     spec=GrantPrivilegesToShareSpec,
     domain=Domain.ACCOUNT,
-    object_type="GRANT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="GRANT",
     short_names=("gps",),
-    slots=_bindings,
-    filling=BindingStatements(
-        show=_list_query,
-        fills=_matches,
-        fill=_grant,
-        empty=lambda binding, _force: revoke_statement(binding, force=False),
-        granted=True,
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query,
+        matches=_matches,
+        bind=_grant,
+        unbind=lambda binding, _force: revoke_statement(binding, force=False),
+        is_grant=True,
     ),
     rules=(
         exactly_one("share", "shareRef"),
@@ -185,5 +184,5 @@ GRANT_PRIVILEGES_TO_SHARE = Kind(
             "onAllTablesInSchema",
         ),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
 )

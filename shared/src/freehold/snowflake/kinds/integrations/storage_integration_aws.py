@@ -12,11 +12,19 @@ from freehold.api.common import Name
 from freehold.api.resource import Domain, Rule
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    Adoption,
+    AlterOptions,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, StringSet
 from freehold.snowflake.model.fields import comment, object_name, prop
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation, describe_property
-from freehold.snowflake.model.property import KEEP, Target, set_to
+from freehold.snowflake.model.property import KEEP, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -122,22 +130,22 @@ def _warnings(spec: StorageIntegrationAWSSpec) -> Iterator[str]:
         )
 
 
-STORAGE_INTEGRATION_AWS = Kind(
+STORAGE_INTEGRATION_AWS = ObjectKind(
     spec=StorageIntegrationAWSSpec,
     domain=Domain.ACCOUNT,
-    object_type="STORAGE INTEGRATION",
-    securable="INTEGRATION",
-    namespace_class="INTEGRATION",
-    level=Scope.ACCOUNT,
+    type=ObjectType("STORAGE INTEGRATION", Scope.ACCOUNT, namespace="INTEGRATION", securable="INTEGRATION"),
     holds_data=False,
     short_names=("siaws",),
-    shown_in_pages=False,
-    separator=" ",
-    details={DESCRIBE_QUERY: Target.describe},
-    outputs={
-        "storageAWSIAMUserARN": describe_property("STORAGE_AWS_IAM_USER_ARN"),
-        "storageAWSExternalID": describe_property("STORAGE_AWS_EXTERNAL_ID"),
-    },
+    queries=(DESCRIBE,),
+    show=ShowOptions(paginated=False),
+    status=StatusOptions(
+        outputs={
+            "storageAWSIAMUserARN": describe_property("STORAGE_AWS_IAM_USER_ARN"),
+            "storageAWSExternalID": describe_property("STORAGE_AWS_EXTERNAL_ID"),
+        }
+    ),
+    alter=AlterOptions(separator=" "),
+    adoption=Adoption(check=_adoption_blocker, queries=(DESCRIBE,)),
     rules=(
         _locations_rule("storageAllowedLocations", _MATCHES_PROVIDER, _SCHEME_MESSAGE),
         _locations_rule("storageBlockedLocations", f"each != '*' && ({_MATCHES_PROVIDER})", _SCHEME_MESSAGE),
@@ -147,7 +155,5 @@ STORAGE_INTEGRATION_AWS = Kind(
             "storageAllowedLocations",
         ),
     ),
-    adoptable=_adoption_blocker,
-    advice=lambda spec: tuple(_warnings(spec)),
-    adoption_details=frozenset({DESCRIBE_QUERY}),
+    warnings=_warnings,
 )

@@ -6,26 +6,24 @@ Source: "CREATE STAGE", "ALTER STAGE" and "DESCRIBE STAGE" in the Snowflake SQL 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import partial
 from typing import Any
 
 from pydantic import ConfigDict
 
 from freehold.api.common import Reference
 from freehold.api.model import Model
-from freehold.api.resource import Domain, Rule, exactly_one, with_cel_rules
+from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading import _format_options
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, unescape_described
+from freehold.snowflake.model.capabilities import ObjectType
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import checked, custom, prop, ref
-from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_group
 from freehold.snowflake.model.property import Reset, Target
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import IN_SCHEMA_RULES
 
 DETAIL = DESCRIBE_QUERY
 """Key of the DESCRIBE query among a stage's detail queries. Each row has a parent, a property and a value."""
@@ -188,16 +186,5 @@ def adoption_check(type_prefix: str, other_kind: str) -> Callable[[Observation],
     return check
 
 
-stage_kind = partial(
-    Kind,
-    domain=Domain.SCHEMA,
-    object_type="STAGE",
-    level=Scope.SCHEMA,
-    shown_in_pages=False,
-    create_or_alter=True,
-    separator=" ",
-    details={DETAIL: Target.describe},
-    rules=IN_SCHEMA_RULES,
-    faults=format_errors,
-)
-"""Declare a stage kind. Internal and external stages share one namespace."""
+STAGE = ObjectType("STAGE", Scope.SCHEMA)
+"""Internal and external stages share one namespace."""

@@ -9,21 +9,24 @@ from pydantic import ConfigDict, StringConstraints
 
 from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.model import Model
-from freehold.api.resource import Rule, at_most_one, exactly_one, only_when, with_cel_rules
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.loading._stages import (
     DETAIL,
+    STAGE,
     Directory,
     FileFormatUse,
     adoption_check,
     directory,
     directory_rule,
     file_format,
-    stage_kind,
+    format_errors,
 )
+from freehold.snowflake.model.capabilities import DESCRIBE, Adoption, AlterOptions, ShowOptions
 from freehold.snowflake.model.codecs import Codec, Identifier
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop, ref
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_property
 from freehold.snowflake.model.property import Reset, set_to
 from freehold.snowflake.model.secrets import secret
@@ -193,11 +196,28 @@ class ExternalStageSpec(InSchemaSpec):
 _IS_AMAZON_S3 = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"
 _HAS_INTEGRATION = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
 
-EXTERNAL_STAGE = stage_kind(
+EXTERNAL_STAGE = ObjectKind(
     spec=ExternalStageSpec,
+    domain=Domain.SCHEMA,
+    type=STAGE,
     # Dropping an external stage does not delete its files.
     holds_data=False,
     short_names=("xstg",),
+    queries=(DESCRIBE,),
+    write_only={
+        "directory.notificationIntegration": (
+            lambda spec: getattr(spec.directory, "notification_integration", None),
+            None,
+        )
+    },
+    show=ShowOptions(paginated=False),
+    alter=AlterOptions(
+        separator=" ",
+        create_or_alter=True,
+        # Snowflake only accepts changes to these access settings together with the URL.
+        set_together=dict.fromkeys(("storageIntegration", "credentials", "encryption", "awsAccessPointArn"), ("url",)),
+    ),
+    adoption=Adoption(check=adoption_check("EXTERNAL", "InternalStage")),
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("storageIntegration", "storageIntegrationRef", "credentials"),
@@ -262,13 +282,5 @@ EXTERNAL_STAGE = stage_kind(
             "directory",
         ),
     ),
-    # Snowflake only accepts changes to these access settings together with the URL.
-    companions=dict.fromkeys(("storageIntegration", "credentials", "encryption", "awsAccessPointArn"), ("url",)),
-    unseen={
-        "directory.notificationIntegration": (
-            lambda spec: getattr(spec.directory, "notification_integration", None),
-            None,
-        )
-    },
-    adoptable=adoption_check("EXTERNAL", "InternalStage"),
+    validate=format_errors,
 )

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, delimiter_errors
+from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import comment
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target, set_to
 from freehold.snowflake.model.references import Scope
@@ -31,17 +32,14 @@ def _order_parse_header(
     return steps[::-1] if turned_off else steps
 
 
-FILE_FORMAT = Kind(
+FILE_FORMAT = ObjectKind(
     spec=FileFormatSpec,
     domain=Domain.SCHEMA,
-    object_type="FILE FORMAT",
-    level=Scope.SCHEMA,
+    type=ObjectType("FILE FORMAT", Scope.SCHEMA),
     holds_data=False,
     short_names=("ff",),
-    shown_in_pages=False,
-    create_or_alter=True,
-    separator=" ",
+    show=ShowOptions(paginated=False),
+    alter=AlterOptions(separator=" ", create_or_alter=True, rewrite=_order_parse_header),
     rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
-    around_alter=_order_parse_header,
-    faults=delimiter_errors,
+    validate=delimiter_errors,
 )

@@ -8,24 +8,33 @@ from typing import Literal
 from pydantic import ConfigDict
 
 from freehold.api.model import Model
-from freehold.api.resource import with_cel_rules
+from freehold.api.resource import Domain, with_cel_rules
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading._stages import (
+    STAGE,
     Directory,
     FileFormatUse,
     adoption_check,
     directory,
     directory_rule,
     file_format,
-    stage_kind,
+    format_errors,
 )
-from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    Adoption,
+    AlterOptions,
+    DropBlocker,
+    DropOptions,
+    ShowOptions,
+)
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, Target, set_to
-from freehold.snowflake.model.spec import InSchemaSpec
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class InternalEncryption(Model):
@@ -79,18 +88,27 @@ def _list_files(target: Target) -> Sql:
     return sql.sql("LIST @{name}", name=target.name)
 
 
-INTERNAL_STAGE = stage_kind(
+INTERNAL_STAGE = ObjectKind(
     spec=InternalStageSpec,
+    domain=Domain.SCHEMA,
+    type=STAGE,
     holds_data=True,
     short_names=("istg",),
-    # Dropping an internal stage deletes its files immediately and irrecoverably.
-    content=(
-        DropBlocker(
-            query=_list_files,
-            name=lambda row: str(row["name"]),
-            remedy="a DROP deletes the files for good, so move or remove them",
-            complete=True,
-        ),
+    queries=(DESCRIBE,),
+    show=ShowOptions(paginated=False),
+    alter=AlterOptions(separator=" ", create_or_alter=True),
+    drop=DropOptions(
+        # Dropping an internal stage deletes its files immediately and irrecoverably.
+        blockers=(
+            DropBlocker(
+                query=_list_files,
+                name=lambda row: str(row["name"]),
+                remedy="a DROP deletes the files for good, so move or remove them",
+                complete=True,
+            ),
+        )
     ),
-    adoptable=adoption_check("INTERNAL", "ExternalStage"),
+    adoption=Adoption(check=adoption_check("INTERNAL", "ExternalStage")),
+    rules=IN_SCHEMA_RULES,
+    validate=format_errors,
 )

@@ -12,6 +12,7 @@ from freehold.api.resource import exactly_one, with_cel_rules
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_in_schema
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import Broken
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, clause, prop
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -143,13 +144,13 @@ def adoption_check(source_type: str) -> Callable[[Observation], str | None]:
     return check
 
 
-def broken_reason(observation: Observation) -> str | None:
+def check_health(observation: Observation) -> Broken | None:
     """Return the reason a stream is permanently unusable, or None.
 
     A stream becomes stale if it is not consumed in time or its source is replaced.
     """
     row = observation.row
     if str(row.get("stale")).lower() == "true":
-        return "it is stale: what changed wasn't read in time, or its source was replaced"
+        return Broken("it is stale: what changed wasn't read in time, or its source was replaced")
     reason = row.get("invalid_reason")
-    return str(reason) if reason not in (None, "", "N/A") else None
+    return Broken(str(reason)) if reason not in (None, "", "N/A") else None

@@ -19,23 +19,23 @@ from freehold.api.resource import exactly_one, with_cel_rules
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import custom, diffed, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.steps import FieldDiff, Step
-
-GRAPH_DETAIL = "graph"
-"""Key of the graph query among a task's detail queries."""
+from freehold.snowflake.model.suspension import AnyChangeExcept, Graph, Suspension
 
 TaskName = tuple[str, ...]
 """Exact name parts of a task."""
 
 
-def graph_query(target: Target) -> Sql:
-    """Build the query for all tasks in a task's schema, which contains its entire graph."""
-    return sql.sql("SHOW TASKS IN SCHEMA {schema}", schema=sql.identifier(*target.parts[:-1]))
+GRAPH_QUERY = Query(
+    "graph", lambda task: sql.sql("SHOW TASKS IN SCHEMA {schema}", schema=sql.identifier(*task.parts[:-1]))
+)
+"""Lists all tasks in a task's schema, which contains its entire graph."""
 
 
 def parse_task_names(raw: object) -> tuple[TaskName, ...]:
@@ -105,48 +105,36 @@ predecessors.
 """
 
 
-def around_alter(
-    target: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+def order_steps(
+    target: Target, _observation: Observation, _diffs: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """Sort the steps into an order that Snowflake accepts, and suspend the started root tasks around them."""
+    """Sort the steps into an order that Snowflake accepts."""
     prefix = f"ALTER TASK {target.name} "
-    clauses = [step.statement.text.removeprefix(prefix) for step in steps]
-    ordered = tuple(
-        step for _, step in sorted(zip(map(_clause_rank, clauses), steps, strict=True), key=lambda each: each[0])
-    )
-    graph = _build_graph((observation.details or {}).get(GRAPH_DETAIL) or (observation.row,))
-    started = graph.started_roots([target.parts[-1], *_joined_tasks(differences)])
-    if target.parts[-1] in started and "SUSPEND" in clauses:
-        started.remove(target.parts[-1])
-    return (*_suspend_steps(target, started), *ordered, *_resume_steps(target, started))
+    return tuple(sorted(steps, key=lambda step: _clause_rank(step.statement.text.removeprefix(prefix))))
 
 
-def around_drop(target: Target, rows: tuple[Row, ...]) -> tuple[Step, ...]:
-    """Return the steps that suspend root tasks before a drop and resume them afterward.
-
-    DROP detaches the task's successors and suspends those without another predecessor.
-    """
-    started = _build_graph(rows).started_roots([target.parts[-1]])
-    others = [name for name in started if name != target.parts[-1]]
-    return (*_suspend_steps(target, started), *_resume_steps(target, others))
+def _started_roots(target: Target, rows: Sequence[Row], diffs: Sequence[FieldDiff]) -> list[Target]:
+    """Return the started roots of the graphs that a task is in or is joining."""
+    names = _build_graph(rows).started_roots([target.parts[-1], *_joined_tasks(diffs)])
+    return [Target(target.object_type, (*target.parts[:-1], name)) for name in names]
 
 
-def owner_privileges(target: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
-    """Return the privileges that the owner of a started root task needs. Other tasks need none."""
-    graph, name = _build_graph(rows), target.parts[-1]
-    if graph.started_roots([name]) != [name]:
-        return ()
-    serverless = graph.rows[name].get("warehouse") in (None, "", "null")
+def _is_started_root(observation: Observation) -> bool:
+    return bool(_build_graph([observation.row]).started_roots([str(observation.row["name"])]))
+
+
+def _owner_privileges(observation: Observation) -> tuple[str, ...]:
+    serverless = observation.row.get("warehouse") in (None, "", "null")
     return ("EXECUTE TASK", "EXECUTE MANAGED TASK") if serverless else ("EXECUTE TASK",)
 
 
-def transfer_blocker(target: Target, rows: tuple[Row, ...]) -> str:
-    """Return the reason a task's ownership cannot be transferred, or an empty string.
+def _transfer_blocker(target: Target, rows: Sequence[Row]) -> str | None:
+    """Return the reason a task's ownership cannot be transferred, or None.
 
     A transfer removes the task from its graph, which would change other tasks.
     """
     if not _build_graph(rows).is_linked(target.parts[-1]):
-        return ""
+        return None
     return (
         "is part of a graph, which its transfer would cut apart: take it out first, or suspend the root and run GRANT "
         f"OWNERSHIP ON ALL TASKS IN SCHEMA {sql.identifier(*target.parts[:-1])}, which keeps graphs whole"
@@ -166,24 +154,13 @@ def _joined_tasks(differences: Iterable[FieldDiff]) -> Iterator[str]:
             yield each.desired[-1]
 
 
-def _suspend_steps(target: Target, names: Collection[str]) -> Iterator[Step]:
-    return (Step(_sibling(target, name).alter(sql.keywords("SUSPEND"))) for name in names)
-
-
-def _resume_steps(target: Target, names: Collection[str]) -> Iterator[Step]:
-    """Resume the target task first, because no task in a graph can be resumed while its root is started."""
-    target_first = sorted(names, key=lambda name: name != target.parts[-1])
-    return (Step(resume(task), resumes=task) for task in (_sibling(target, name) for name in target_first))
-
-
-def resume(task: Target) -> Sql:
-    """Build the statement that resumes a task. It has no effect on a started task."""
-    return task.alter(sql.keywords("RESUME"))
-
-
-def _sibling(target: Target, name: str) -> Target:
-    return Target(target.object_type, (*target.parts[:-1], name))
-
+SUSPENSION = Suspension(
+    is_running=_is_started_root,
+    needed_for=AnyChangeExcept(),
+    around_transfer=True,
+    owner_privileges=_owner_privileges,
+    graph=Graph(query=GRAPH_QUERY, running_roots=_started_roots, transfer_blocker=_transfer_blocker),
+)
 
 SUSPENDED_DUE_TO_ERRORS = "SUSPENDED_DUE_TO_ERRORS"
 """The last_suspended_reason of a task that Snowflake suspended after failed runs."""

@@ -9,14 +9,15 @@ from freehold.api.resource import Domain, at_most_one
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.capabilities import CreateOptions, ObjectType, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, Identifier, ScheduleCodec
 from freehold.snowflake.model.fields import comment, custom, prop, ref
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation, Row, column
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import KEEP, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
-from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.model.suspension import AnyChangeExcept, Suspension
 from freehold.snowflake.sql import lexer
 
 _QUERY_CODEC = composite_fields.SqlFragment()
@@ -44,16 +45,8 @@ def _modify_condition(target: Target, desired: str, _observed: object) -> Sequen
     return (target.alter(sql.sql("MODIFY CONDITION EXISTS ({query})", query=_QUERY_CODEC.render(desired))),)
 
 
-def _suspend(alert: Target) -> Sql:
-    return alert.alter(sql.keywords("SUSPEND"))
-
-
-def _resume(alert: Target) -> Sql:
-    return alert.alter(sql.keywords("RESUME"))
-
-
-def _is_started(row: Row) -> bool:
-    return row.get("state") == "started"
+def _is_started(observation: Observation) -> bool:
+    return observation.row.get("state") == "started"
 
 
 class AlertSpec(InSchemaSpec):
@@ -104,8 +97,8 @@ class AlertSpec(InSchemaSpec):
     )
     """The statement that it runs, or one block BEGIN ... END."""
     suspend: bool | None = custom(
-        alter=lambda alert, desired, _observed: (_suspend(alert) if desired else _resume(alert),),
-        observe=lambda observation: not _is_started(observation.row),
+        alter=lambda alert, desired, _observed: (alert.alter(sql.keywords("SUSPEND" if desired else "RESUME")),),
+        observe=lambda observation: not _is_started(observation),
         source="show.state",
         codec=Boolean(),
         reset=KEEP,
@@ -114,34 +107,24 @@ class AlertSpec(InSchemaSpec):
     moment while anything but its comment is changed, and its interval begins anew."""
 
 
-def _suspend_around_alter(
-    alert: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
-) -> tuple[Step, ...]:
-    if not _is_started(observation.row) or all(each.name == "comment" for each in differences):
-        return steps
-    suspend = Step(_suspend(alert))
-    resume_steps = () if suspend in steps else (Step(_resume(alert), resumes=alert),)
-    return (suspend, *(each for each in steps if each != suspend), *resume_steps)
+def _owner_privileges(observation: Observation) -> tuple[str, ...]:
+    serverless = observation.row["warehouse"] in (None, "", "null")
+    return ("EXECUTE ALERT", "EXECUTE MANAGED ALERT") if serverless else ("EXECUTE ALERT",)
 
 
-def _owner_privileges(alert: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
-    row = ALERT.find_row(alert, rows)
-    if row is None or not _is_started(row):
-        return ()
-    return ("EXECUTE ALERT", "EXECUTE MANAGED ALERT") if row["warehouse"] in (None, "", "null") else ("EXECUTE ALERT",)
-
-
-ALERT = Kind(
+ALERT = ObjectKind(
     spec=AlertSpec,
     domain=Domain.SCHEMA,
-    object_type="ALERT",
-    level=Scope.SCHEMA,
+    type=ObjectType("ALERT", Scope.SCHEMA),
     holds_data=False,
     privileges={"EXECUTE ALERT": "suspend", "EXECUTE MANAGED ALERT": "suspend"},
-    volatile=frozenset({"state"}),
+    status=StatusOptions(volatile={"state"}),
+    create=CreateOptions(initial_row={"state": "suspended"}),
+    suspension=Suspension(
+        is_running=_is_started,
+        needed_for=AnyChangeExcept("comment"),
+        around_transfer=True,
+        owner_privileges=_owner_privileges,
+    ),
     rules=(*IN_SCHEMA_RULES, at_most_one("warehouseName", "warehouseRef")),
-    newborn={"state": "suspended"},
-    around_alter=_suspend_around_alter,
-    resume=_resume,
-    runs_with=_owner_privileges,
 )

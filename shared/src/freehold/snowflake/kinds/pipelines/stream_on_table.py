@@ -7,8 +7,9 @@ from freehold.api.resource import Domain, exactly_one, only_when
 from freehold.base import identifiers
 from freehold.snowflake.kinds.pipelines import _streams
 from freehold.snowflake.kinds.pipelines._streams import TimeTravelPoint
+from freehold.snowflake.model.capabilities import Adoption, Health, ObjectType, Prerequisite, StatusOptions
 from freehold.snowflake.model.fields import checked, comment, ref, tags, unsupported
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
@@ -40,13 +41,29 @@ class StreamOnTableSpec(InSchemaSpec):
     """Tag values by tag name."""
 
 
-STREAM_ON_TABLE = Kind(
+STREAM_ON_TABLE = ObjectKind(
     spec=StreamOnTableSpec,
     domain=Domain.SCHEMA,
-    object_type="STREAM",
-    level=Scope.SCHEMA,
+    type=ObjectType("STREAM", Scope.SCHEMA),
     holds_data=True,
     short_names=("sot",),
+    write_only={"at": (lambda spec: spec.at, None), "showInitialRows": (lambda spec: spec.show_initial_rows, False)},
+    prerequisite=Prerequisite(
+        kind="Table",
+        name=lambda target, spec: (
+            spec.source_database_name or target.parts[0],
+            spec.source_schema_name or target.parts[1],
+            spec.table_name or "",
+        ),
+        rejected_flags={
+            "is_event": "an event table",
+            "is_dynamic": "a dynamic table",
+            "is_external": "an external table",
+        },
+    ),
+    status=StatusOptions(volatile=_streams.VOLATILE),
+    adoption=Adoption(check=_streams.adoption_check("Table")),
+    health=Health(check=_streams.check_health),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("tableRef", "tableName"),
@@ -61,13 +78,4 @@ STREAM_ON_TABLE = Kind(
             "name the table's schema, too: set sourceSchemaName",
         ),
     ),
-    unseen={"at": (lambda spec: spec.at, None), "showInitialRows": (lambda spec: spec.show_initial_rows, False)},
-    foundation=lambda target, spec: (
-        "Table",
-        (spec.source_database_name or target.parts[0], spec.source_schema_name or target.parts[1], spec.table_name),
-    ),
-    unfit={"is_event": "an event table", "is_dynamic": "a dynamic table", "is_external": "an external table"},
-    volatile=_streams.VOLATILE,
-    adoptable=_streams.adoption_check("Table"),
-    ailment=_streams.broken_reason,
 )

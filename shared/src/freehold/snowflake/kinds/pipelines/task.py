@@ -16,23 +16,20 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import LogLevel
 from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize, rank
 from freehold.snowflake.kinds.pipelines._task_graph import (
-    GRAPH_DETAIL,
+    GRAPH_QUERY,
+    SUSPENSION,
     Predecessor,
-    around_alter,
-    around_drop,
     finalize_field,
-    graph_query,
-    owner_privileges,
+    order_steps,
     predecessors_field,
-    resume,
     suspend_field,
-    transfer_blocker,
 )
 from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, ScheduleCodec
 from freehold.snowflake.model.composite_fields import SESSION_PARAMETERS, known_parameters_rule, parameters
 from freehold.snowflake.model.fields import comment, custom, parameter, prop, ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import Reset, Target
 from freehold.snowflake.model.references import Scope
@@ -203,7 +200,7 @@ class TaskSpec(InSchemaSpec):
         observe=column("definition"),
         source="show.definition",
         alter="MODIFY AS",
-        details=(GRAPH_DETAIL,),
+        details=(GRAPH_QUERY.name,),
         required=True,
         secret=True,
     )
@@ -247,22 +244,25 @@ def _warnings(spec: TaskSpec) -> tuple[str, ...]:
     return tuple(warnings)
 
 
-TASK = Kind(
+TASK = ObjectKind(
     spec=TaskSpec,
     domain=Domain.SCHEMA,
-    object_type="TASK",
-    level=Scope.SCHEMA,
+    type=ObjectType("TASK", Scope.SCHEMA),
     holds_data=False,
-    parameters=True,
     privileges={
         "EXECUTE TASK": "suspend",
         "EXECUTE MANAGED TASK": "suspend",
         "MODIFY LOG LEVEL": "logLevel, logEventLevel",
         "MODIFY TRACE LEVEL": "traceLevel",
     },
-    details={GRAPH_DETAIL: graph_query},
-    surroundings=GRAPH_DETAIL,
-    volatile=frozenset({"last_committed_on", "last_suspended_on", "last_suspended_reason", "state", "budget"}),
+    queries=(GRAPH_QUERY,),
+    show=ShowOptions(parameters=True),
+    status=StatusOptions(
+        volatile={"last_committed_on", "last_suspended_on", "last_suspended_reason", "state", "budget"}
+    ),
+    create=CreateOptions(initial_row={"state": "suspended"}),
+    alter=AlterOptions(rewrite=order_steps),
+    suspension=SUSPENSION,
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("warehouseName", "warehouseRef", "userTaskManagedInitialWarehouseSize"),
@@ -297,12 +297,6 @@ TASK = Kind(
             "!has(self.finalizeName) || self.finalizeName != self.name", "a task can't finalize itself", "finalizeName"
         ),
     ),
-    newborn={"state": "suspended"},
-    around_alter=around_alter,
-    around_drop=around_drop,
-    resume=resume,
-    runs_with=owner_privileges,
-    tied=transfer_blocker,
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=_warnings,
+    validate=_validate,
+    warnings=_warnings,
 )

@@ -5,8 +5,9 @@ from __future__ import annotations
 from freehold.api.common import Name
 from freehold.api.resource import Domain, Rule
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
+from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, StatusOptions
 from freehold.snowflake.model.fields import comment, object_name, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -31,14 +32,16 @@ def _adoption_blocker(observation: Observation) -> str | None:
     return "it is the role that Freehold works with" if observation.row.get("is_current") == "Y" else None
 
 
-ACCOUNT_ROLE = Kind(
+ACCOUNT_ROLE = ObjectKind(
     spec=AccountRoleSpec,
     domain=Domain.ACCOUNT,
-    object_type="ROLE",
-    level=Scope.ACCOUNT,
+    type=ObjectType("ROLE", Scope.ACCOUNT),
     holds_data=False,
     short_names=("ar",),
-    create_or_alter=True,
+    status=StatusOptions(volatile={"is_inherited", "assigned_to_users", "granted_to_roles", "granted_roles"}),
+    alter=AlterOptions(create_or_alter=True),
+    drop=DropOptions(blockers=ownership_drop_blockers("ROLE")),
+    adoption=Adoption(check=_adoption_blocker),
     rules=(
         Rule(
             f"!(self.name in {list(SYSTEM_ROLES)})",
@@ -46,7 +49,4 @@ ACCOUNT_ROLE = Kind(
             "name",
         ),
     ),
-    volatile=frozenset({"is_inherited", "assigned_to_users", "granted_to_roles", "granted_roles"}),
-    content=ownership_drop_blockers("ROLE"),
-    adoptable=_adoption_blocker,
 )

@@ -5,8 +5,9 @@ from __future__ import annotations
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, exactly_one
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
+from freehold.snowflake.model.capabilities import AlterOptions, DropOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.fields import comment, immutable, object_name, ref, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -27,16 +28,17 @@ class DatabaseRoleSpec(SnowflakeSpec):
     """Tag values by tag name."""
 
 
-DATABASE_ROLE = Kind(
+DATABASE_ROLE = ObjectKind(
     spec=DatabaseRoleSpec,
     domain=Domain.ACCOUNT,
-    object_type="DATABASE ROLE",
-    level=Scope.DATABASE,
+    type=ObjectType("DATABASE ROLE", Scope.DATABASE),
     holds_data=False,
     short_names=("dbr",),
-    database_column="",
-    create_or_alter=True,
+    show=ShowOptions(database_column=""),
+    status=StatusOptions(
+        volatile={"is_inherited", "granted_to_roles", "granted_to_database_roles", "granted_database_roles"}
+    ),
+    alter=AlterOptions(create_or_alter=True),
+    drop=DropOptions(blockers=ownership_drop_blockers("DATABASE ROLE")),
     rules=(exactly_one("databaseRef", "databaseName"),),
-    volatile=frozenset({"is_inherited", "granted_to_roles", "granted_to_database_roles", "granted_database_roles"}),
-    content=ownership_drop_blockers("DATABASE ROLE"),
 )

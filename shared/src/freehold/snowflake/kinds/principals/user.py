@@ -18,6 +18,17 @@ from freehold.snowflake.kinds.principals._user_fields import (
     WorkloadIdentityCodec,
     check_namespace,
 )
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    CreateOptions,
+    CurrentLogin,
+    Lockout,
+    ObjectType,
+    Query,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Boolean, Choice, Comment, Identifier
 from freehold.snowflake.model.composite_fields import (
     BOOLEAN,
@@ -27,7 +38,7 @@ from freehold.snowflake.model.composite_fields import (
     parameters,
 )
 from freehold.snowflake.model.fields import comment, object_name, prop, ref, tags
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
     UNKNOWN,
@@ -222,7 +233,7 @@ def _adoption_blocker(observation: Observation) -> str | None:
     return None
 
 
-def _locks_out(difference: FieldDiff, fingerprint: str | None) -> bool:
+def _breaks_login(_user: Target, difference: FieldDiff, login: CurrentLogin) -> bool:
     """Return whether a change would block the current login. The effect of a password change cannot be determined."""
     match difference.field.name:
         case "disabled":
@@ -230,10 +241,10 @@ def _locks_out(difference: FieldDiff, fingerprint: str | None) -> bool:
         case "loginName":
             return True
         case "workloadIdentity":
-            return fingerprint is None
+            return login.fingerprint is None
         case "rsaPublicKeyValue" | "rsaPublicKey2Value":
             key = difference.observed
-            return isinstance(key, str) and _user_fields.public_key_fingerprint(key) == fingerprint
+            return isinstance(key, str) and _user_fields.public_key_fingerprint(key) == login.fingerprint
     return False
 
 
@@ -251,15 +262,36 @@ def _forbidden_for_type(type_: str, *fields: str) -> Rule:
 
 _PERSON_ONLY_FIELDS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
 
-USER = Kind(
+USER = ObjectKind(
     spec=UserSpec,
     domain=Domain.ACCOUNT,
-    object_type=TYPE,
-    level=Scope.ACCOUNT,
+    type=ObjectType(TYPE, Scope.ACCOUNT),
     holds_data=True,
     short_names=("usr",),
-    parameters=True,
-    separator=" ",
+    queries=(
+        Query(DESCRIBE_QUERY, _describe_query),
+        Query(_user_fields.WORKLOAD_IDENTITY_DETAIL, _user_fields.workload_identity_query),
+    ),
+    show=ShowOptions(parameters=True, required_columns={"login_name", "owner"}),
+    status=StatusOptions(
+        volatile={
+            "days_to_expiry",
+            "mins_to_unlock",
+            "mins_to_bypass_mfa",
+            "snowflake_lock",
+            "last_success_login",
+            "locked_until_time",
+        },
+        sensitive={"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"},
+    ),
+    create=CreateOptions(unique_fields=("loginName",)),
+    alter=AlterOptions(
+        separator=" ",
+        # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.
+        discriminator="type",
+    ),
+    adoption=Adoption(check=_adoption_blocker),
+    lockout=Lockout(breaks_login=_breaks_login, is_user=True),
     rules=(
         _forbidden_for_type(SERVICE, "password", "mustChangePassword", *_PERSON_ONLY_FIELDS),
         _forbidden_for_type(LEGACY_SERVICE, *_PERSON_ONLY_FIELDS),
@@ -285,26 +317,5 @@ USER = Kind(
         ),
         known_parameters_rule("parameters", USER_PARAMETERS),
     ),
-    volatile=frozenset(
-        {
-            "days_to_expiry",
-            "mins_to_unlock",
-            "mins_to_bypass_mfa",
-            "snowflake_lock",
-            "last_success_login",
-            "locked_until_time",
-        }
-    ),
-    sensitive=frozenset({"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"}),
-    always_shown=frozenset({"login_name", "owner"}),
-    details={
-        DESCRIBE_QUERY: _describe_query,
-        _user_fields.WORKLOAD_IDENTITY_DETAIL: _user_fields.workload_identity_query,
-    },
-    # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.
-    discriminator="type",
-    adoptable=_adoption_blocker,
-    also_unique=("loginName",),
-    locks_out=_locks_out,
-    advice=_warnings,
+    warnings=_warnings,
 )

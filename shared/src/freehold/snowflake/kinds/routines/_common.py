@@ -9,18 +9,27 @@ the calling convention requires recreation (see "CREATE FUNCTION" and "CREATE PR
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, Literal
+from typing import Any, Literal, TypeVar
 
 from freehold.api.common import Name
 from freehold.api.model import Model
-from freehold.api.resource import Domain
+from freehold.api.resource import Domain, Rule
 from freehold.base import sql
 from freehold.base.identifiers import quote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, LogLevel
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    Adoption,
+    AlterOptions,
+    CreateOptions,
+    ObjectType,
+    ShowOptions,
+    StepRewriter,
+)
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
 from freehold.snowflake.model.fields import (
     alter_secure,
@@ -32,7 +41,7 @@ from freehold.snowflake.model.fields import (
     prop,
     secure,
 )
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
     UNKNOWN,
@@ -342,49 +351,54 @@ def _adoption_blocker(language: str, observation: Observation) -> str | None:
     return None if actual in (UNKNOWN, language) else f"its language is {actual}, not {language}"
 
 
+S = TypeVar("S", bound=RoutineSpec)
+
+
 def routine_kind(
-    spec: type[RoutineSpec],
+    spec: type[S],
     object_type: Literal["FUNCTION", "PROCEDURE"],
     language: str,
     *,
     language_clause: str,
     short_name: str,
-    faults: Callable[[Any], tuple[str, ...]],
-    **kind_options: Any,
-) -> Kind:
+    validate: Callable[[S], Iterable[str]],
+    warnings: Callable[[S], Iterable[str]] = lambda _spec: (),
+    rules: tuple[Rule, ...] = (),
+    rewrite: StepRewriter | None = None,
+) -> ObjectKind[S]:
     """Declare the kind for the functions or procedures of one language.
 
     Args:
         language: Language as Snowflake prints it.
         language_clause: LANGUAGE clause for CREATE. May be empty.
-        kind_options: Additional arguments for `Kind`.
+        validate, warnings, rules: See `Kind`.
+        rewrite: See `AlterOptions`.
     """
-    return Kind(
+    return ObjectKind(
         spec=spec,
         domain=Domain.SCHEMA,
-        object_type=object_type,
-        level=Scope.SCHEMA,
+        type=ObjectType(
+            object_type,
+            Scope.SCHEMA,
+            # SHOW FUNCTIONS also lists hundreds of built-in functions.
+            plural="USER FUNCTIONS" if object_type == "FUNCTION" else "",
+        ),
         holds_data=False,
         short_names=(short_name,),
-        # SHOW FUNCTIONS also lists hundreds of built-in functions.
-        shown_as="USER FUNCTIONS" if object_type == "FUNCTION" else "",
-        shown_in_pages=False,
-        database_column="catalog_name",
-        arguments=lambda found: [each.type for each in found.arguments or ()],
-        parameters=True,
-        create_or_alter=True,
-        create_words=language_clause,
+        signature=lambda found: [each.type for each in found.arguments or ()],
         privileges=CONTAINER_PRIVILEGES,
-        rules=(*IN_SCHEMA_RULES, *kind_options.pop("rules", ())),
-        details={DESCRIBE_QUERY: Target.describe},
-        adoptable=partial(_adoption_blocker, language),
-        adoption_details=frozenset({DESCRIBE_QUERY}),
-        unseen={
+        queries=(DESCRIBE,),
+        write_only={
             "arguments.defaultValue": (_argument_defaults, None),
             **(_SQL_WRITE_ONLY_FIELDS if language == "SQL" else {}),
         },
-        faults=faults,
-        **kind_options,
+        show=ShowOptions(paginated=False, parameters=True, database_column="catalog_name"),
+        create=CreateOptions(after_name=language_clause),
+        alter=AlterOptions(create_or_alter=True, rewrite=rewrite),
+        adoption=Adoption(check=partial(_adoption_blocker, language), queries=(DESCRIBE,)),
+        rules=(*IN_SCHEMA_RULES, *rules),
+        validate=validate,
+        warnings=warnings,
     )
 
 

@@ -64,6 +64,6 @@ FUNCTION_JAVASCRIPT = _common.routine_kind(
     "JAVASCRIPT",
     language_clause="LANGUAGE JAVASCRIPT",
     short_name="fjs",
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: tuple(_warnings(spec)),
+    validate=_validate,
+    warnings=_warnings,
 )

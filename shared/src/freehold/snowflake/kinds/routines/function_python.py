@@ -77,7 +77,7 @@ FUNCTION_PYTHON = _common.routine_kind(
     "PYTHON",
     language_clause="LANGUAGE PYTHON",
     short_name="fpy",
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
     rules=(
         Rule(
             "has(self.body) || (has(self.imports) && size(self.imports) > 0)",
@@ -89,5 +89,5 @@ FUNCTION_PYTHON = _common.routine_kind(
             "volatility",
         ),
     ),
-    advice=handlers.secret_warnings,
+    warnings=handlers.secret_warnings,
 )

@@ -56,7 +56,7 @@ FUNCTION_SQL = _common.routine_kind(
     "SQL",
     language_clause="",
     short_name="fsql",
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
     rules=(
         Rule(
             "!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == 'IMMUTABLE'",

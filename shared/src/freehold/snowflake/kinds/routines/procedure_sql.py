@@ -50,6 +50,6 @@ PROCEDURE_SQL = _common.routine_kind(
     "SQL",
     language_clause="LANGUAGE SQL",
     short_name="psql",
-    around_alter=_unset_instead_of_off,
-    faults=lambda spec: tuple(_common.routine_errors(spec)),
+    rewrite=_unset_instead_of_off,
+    validate=_common.routine_errors,
 )

@@ -15,9 +15,10 @@ from freehold.api.resource import Domain, at_most_one
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema, split_name_list
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Codec, StringSet
 from freehold.snowflake.model.fields import comment, object_name, prop, ref
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Target, set_to
 from freehold.snowflake.model.references import Scope
@@ -154,22 +155,22 @@ def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
         yield "nothing is allowed: whoever has this policy can't sign in"
 
 
-NETWORK_POLICY = Kind(
+NETWORK_POLICY = ObjectKind(
     spec=NetworkPolicySpec,
     domain=Domain.ACCOUNT,
-    object_type="NETWORK POLICY",
-    level=Scope.ACCOUNT,
+    type=ObjectType("NETWORK POLICY", Scope.ACCOUNT),
     holds_data=False,
     short_names=("np",),
-    # CREATE OR ALTER is not used because Snowflake rejects it for an attached policy.
-    separator=" ",
-    shown_by_name=False,
-    shown_in_pages=False,
-    details={_DETAIL: Target.describe},
+    queries=(Query(_DETAIL, Target.describe),),
+    show=ShowOptions(like=False, paginated=False),
+    alter=AlterOptions(
+        # CREATE OR ALTER is not used because Snowflake rejects it for an attached policy.
+        separator=" "
+    ),
     rules=(
         at_most_one("allowedNetworkRuleList", "allowedNetworkRuleRefs"),
         at_most_one("blockedNetworkRuleList", "blockedNetworkRuleRefs"),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: tuple(_warnings(spec)),
+    validate=_validate,
+    warnings=_warnings,
 )

@@ -10,11 +10,12 @@ from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.base import sql
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Identifier
 from freehold.snowflake.model.fields import immutable, object_name, prop, ref
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 
@@ -78,18 +79,16 @@ def _warnings(spec: NetworkPolicyAttachmentSpec) -> Iterator[str]:
         yield "all users of the account without a policy of their own can sign in only as this policy lets them"
 
 
-NETWORK_POLICY_ATTACHMENT = Kind(
+NETWORK_POLICY_ATTACHMENT = BindingKind(
     spec=NetworkPolicyAttachmentSpec,
     domain=Domain.ACCOUNT,
-    object_type="NETWORK POLICY ATTACHMENT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="NETWORK POLICY ATTACHMENT",
     short_names=("npa",),
-    slots=_bindings,
-    privileges={"ATTACH POLICY": "targetType ACCOUNT"},
-    filling=BindingStatements(
-        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("policy_name",), refill=_set
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query, matches=_matches, bind=_set, unbind=_unset, value_fields=("policyName",), rebind=_set
     ),
+    privileges={"ATTACH POLICY": "targetType ACCOUNT"},
     rules=(
         exactly_one("policyName", "policyRef"),
         Rule(
@@ -99,5 +98,5 @@ NETWORK_POLICY_ATTACHMENT = Kind(
         ),
         Rule("!has(self.targetName) || !has(self.targetRef)", "set at most one of targetName and targetRef"),
     ),
-    advice=lambda spec: tuple(_warnings(spec)),
+    warnings=_warnings,
 )

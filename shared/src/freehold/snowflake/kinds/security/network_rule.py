@@ -13,9 +13,10 @@ from typing import Annotated, Literal
 from pydantic import StringConstraints
 
 from freehold.api.resource import Domain, Rule
+from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, StringSet
 from freehold.snowflake.model.fields import comment, prop
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, Target
 from freehold.snowflake.model.references import Scope
@@ -164,16 +165,15 @@ def _validate(spec: NetworkRuleSpec) -> Iterator[str]:
         yield f"spec.valueList: a rule of type {spec.type} has one value, not {len(values)}: make a rule for each"
 
 
-NETWORK_RULE = Kind(
+NETWORK_RULE = ObjectKind(
     spec=NetworkRuleSpec,
     domain=Domain.SCHEMA,
-    object_type="NETWORK RULE",
-    level=Scope.SCHEMA,
+    type=ObjectType("NETWORK RULE", Scope.SCHEMA),
     holds_data=False,
     short_names=("nr",),
-    create_or_alter=True,
-    details={"values": Target.describe},
-    volatile=frozenset({"entries_in_valuelist"}),
+    queries=(Query("values", Target.describe),),
+    status=StatusOptions(volatile={"entries_in_valuelist"}),
+    alter=AlterOptions(create_or_alter=True),
     rules=(
         *IN_SCHEMA_RULES,
         *(
@@ -185,5 +185,5 @@ NETWORK_RULE = Kind(
             for name, each in _IDENTIFIER_TYPES.items()
         ),
     ),
-    faults=lambda spec: tuple(_validate(spec)),
+    validate=_validate,
 )

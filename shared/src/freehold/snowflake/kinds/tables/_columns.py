@@ -100,7 +100,7 @@ class TableColumn(ColumnWithPolicies):
     """Value of new rows that give none: an expression. It belongs to the creation of the column."""
     sequence: str | None = attribute(reset=KEEP, check=split_in_schema, max_length=1024)
     """Sequence that gives new rows their value, by its fully-qualified name; another sequence may take its place."""
-    sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True)
+    sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True, warn_on_drop=True)
     """The Sequence, in place of its name."""
     identity: ColumnIdentity | None = attribute(reset=KEEP, change=Change.RECREATE)
     """Count new rows. Only for whole numbers."""

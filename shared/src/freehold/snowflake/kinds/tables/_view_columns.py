@@ -26,6 +26,7 @@ from freehold.snowflake.kinds.common.column_policies import (
 )
 from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff
 from freehold.snowflake.kinds.tables._columns import MASKING, PROJECTION, ObservedColumn, policy_clause
+from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.codecs import Codec, ScheduleCodec
 from freehold.snowflake.model.fields import attribute, checked, custom, diffed
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
@@ -148,7 +149,7 @@ def _metric_references_query(target: Target) -> Sql:
     return references_query(target, "DATA_METRIC_FUNCTION_REFERENCES")
 
 
-DATA_METRIC_QUERIES = {_SCHEDULE_DETAIL: _show_schedule, _METRICS_DETAIL: _metric_references_query}
+DATA_METRIC_QUERIES = (Query(_SCHEDULE_DETAIL, _show_schedule), Query(_METRICS_DETAIL, _metric_references_query))
 """Detail queries that the data metric fields require."""
 
 

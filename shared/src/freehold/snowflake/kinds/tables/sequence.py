@@ -8,9 +8,10 @@ from typing import Literal
 from freehold.api.resource import Domain, Rule
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import comment, custom, prop
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
@@ -43,15 +44,14 @@ class SequenceSpec(InSchemaSpec):
     """A note for people."""
 
 
-SEQUENCE = Kind(
+SEQUENCE = ObjectKind(
     spec=SequenceSpec,
     domain=Domain.SCHEMA,
-    object_type="SEQUENCE",
-    level=Scope.SCHEMA,
+    type=ObjectType("SEQUENCE", Scope.SCHEMA),
     holds_data=True,
-    rules=(*IN_SCHEMA_RULES, Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")),
     short_names=("seq",),
-    shown_in_pages=False,
-    unseen={"start": (lambda spec: 1 if spec.start is None else spec.start, 1)},
-    volatile=frozenset({"next_value"}),
+    write_only={"start": (lambda spec: 1 if spec.start is None else spec.start, 1)},
+    show=ShowOptions(paginated=False),
+    status=StatusOptions(volatile={"next_value"}),
+    rules=(*IN_SCHEMA_RULES, Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")),
 )

@@ -13,7 +13,6 @@ from pydantic import Field
 from freehold.api.common import Name
 from freehold.api.resource import Domain, Rule
 from freehold.base import sql
-from freehold.base.identifiers import split
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
@@ -26,10 +25,18 @@ from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETEN
 from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _search_optimization
 from freehold.snowflake.kinds.tables._columns import TableColumn
 from freehold.snowflake.kinds.tables._constraints import Constraint
-from freehold.snowflake.model.capabilities import DropBlocker
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    DropBlocker,
+    DropOptions,
+    ObjectType,
+    Query,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Codec, Collation
 from freehold.snowflake.model.fields import comment, custom, items, keyword, parameter, prop, tags, unsupported
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import Change, ClausePosition, Target
 from freehold.snowflake.model.references import Scope
@@ -252,15 +259,36 @@ def _is_from_another_table(row: Row) -> bool:
     return any(row[f"pk_{part}_name"] != row[f"fk_{part}_name"] for part in parts)
 
 
-TABLE = Kind(
+TABLE = ObjectKind(
     spec=TableSpec,
     domain=Domain.SCHEMA,
-    object_type="TABLE",
-    level=Scope.SCHEMA,
+    type=ObjectType("TABLE", Scope.SCHEMA),
     holds_data=True,
-    history=True,
     short_names=("tbl",),
-    parameters=True,
+    queries=(
+        Query(_columns.DETAIL, _columns.columns_query),
+        Query(column_policies.DETAIL, column_policies.references_query),
+        Query(_search_optimization.DETAIL, _search_optimization.describe),
+        *(Query(name, partial(_constraints.show_keys, tokens)) for name, tokens in _constraints.KEY_QUERIES.items()),
+    ),
+    show=ShowOptions(history=True, parameters=True),
+    status=StatusOptions(
+        volatile={"rows", "bytes", "automatic_clustering", "search_optimization_progress", "search_optimization_bytes"}
+    ),
+    drop=DropOptions(
+        blockers=(
+            DropBlocker(
+                partial(_constraints.show_keys, "EXPORTED KEYS"),
+                is_blocking=_is_from_another_table,
+                name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
+                remedy="its DROP would take it along, so drop it first",
+                # RESTRICT protects foreign keys in tables that the role cannot see.
+                complete=True,
+            ),
+        ),
+        safe_clause="RESTRICT",
+    ),
+    adoption=Adoption(check=_adoption_blocker),
     rules=(
         *IN_SCHEMA_RULES,
         TRANSIENT_RETENTION,
@@ -270,28 +298,6 @@ TABLE = Kind(
             "constraints",
         ),
     ),
-    volatile=frozenset(
-        {"rows", "bytes", "automatic_clustering", "search_optimization_progress", "search_optimization_bytes"}
-    ),
-    details={
-        _columns.DETAIL: _columns.columns_query,
-        column_policies.DETAIL: column_policies.references_query,
-        _search_optimization.DETAIL: _search_optimization.describe,
-        **{name: partial(_constraints.show_keys, tokens) for name, tokens in _constraints.KEY_QUERIES.items()},
-    },
-    content=(
-        DropBlocker(
-            partial(_constraints.show_keys, "EXPORTED KEYS"),
-            is_blocking=_is_from_another_table,
-            name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
-            remedy="its DROP would take it along, so drop it first",
-            # RESTRICT protects foreign keys in tables that the role cannot see.
-            complete=True,
-        ),
-    ),
-    needs={"Sequence": lambda spec: [split(each.sequence) for each in spec.columns if each.sequence]},
-    restricts=True,
-    adoptable=_adoption_blocker,
-    faults=_validate,
-    advice=_warnings,
+    validate=_validate,
+    warnings=_warnings,
 )

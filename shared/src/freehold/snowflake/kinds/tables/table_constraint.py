@@ -18,12 +18,13 @@ from freehold.base.identifiers import split, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables._constraints import duplicate_column_errors
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Prerequisite
 from freehold.snowflake.model.codecs import Codec, Comment
 from freehold.snowflake.model.fields import attribute, checked, diffed, object_name, prop, qualified_name, ref
-from freehold.snowflake.model.kind import BindingStatements, Kind, ListQuery
+from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import KEEP, ItemDiff
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_field
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 
@@ -294,22 +295,30 @@ def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
         yield "rows that break a constraint with RELY give wrong results: Snowflake doesn't check them"
 
 
-TABLE_CONSTRAINT = Kind(
+TABLE_CONSTRAINT = BindingKind(
     spec=TableConstraintSpec,
     domain=Domain.SCHEMA,
-    object_type="TABLE CONSTRAINT",
-    level=Scope.ACCOUNT,
-    holds_data=False,
+    namespace="TABLE CONSTRAINT",
     short_names=("tc",),
-    slots=_bindings,
-    filling=BindingStatements(
-        show=_list_query,
-        fills=_matches,
-        fill=_add,
-        empty=_drop,
-        value=("columns", "foreign_key_properties"),
-        refill=_alter_rely,
-        merge=_merge_rows,
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=_list_query,
+        matches=_matches,
+        bind=_add,
+        unbind=_drop,
+        value_fields=("columns", "foreignKeyProperties"),
+        rebind=_alter_rely,
+        merge_rows=_merge_rows,
+    ),
+    write_only={
+        "foreignKeyProperties.match": (lambda spec: getattr(spec.foreign_key_properties, "match", None), "FULL"),
+        "properties.deferrable": (lambda spec: getattr(spec.properties, "deferrable", None), True),
+        "properties.initially": (lambda spec: getattr(spec.properties, "initially", None), "DEFERRED"),
+    },
+    prerequisite=Prerequisite(
+        kind="Table",
+        name=lambda _target, spec: split(spec.table_name),
+        rejected_flags={"is_hybrid": "a hybrid table, whose keys are enforced and come with its CREATE"},
     ),
     rules=(
         exactly_one("tableName", "tableRef"),
@@ -325,13 +334,6 @@ TABLE_CONSTRAINT = Kind(
             "foreignKeyProperties",
         ),
     ),
-    unseen={
-        "foreignKeyProperties.match": (lambda spec: getattr(spec.foreign_key_properties, "match", None), "FULL"),
-        "properties.deferrable": (lambda spec: getattr(spec.properties, "deferrable", None), True),
-        "properties.initially": (lambda spec: getattr(spec.properties, "initially", None), "DEFERRED"),
-    },
-    foundation=lambda _target, spec: ("Table", split(spec.table_name)),
-    unfit={"is_hybrid": "a hybrid table, whose keys are enforced and come with its CREATE"},
-    faults=lambda spec: tuple(_validate(spec)),
-    advice=lambda spec: tuple(_warnings(spec)),
+    validate=_validate,
+    warnings=_warnings,
 )

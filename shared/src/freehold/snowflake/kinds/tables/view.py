@@ -14,6 +14,15 @@ from freehold.snowflake.kinds.tables import _view_columns
 from freehold.snowflake.kinds.tables._columns import DETAIL, observe_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    Broken,
+    Health,
+    ObjectType,
+    Query,
+    StatusOptions,
+)
 from freehold.snowflake.model.fields import (
     clause,
     comment,
@@ -24,7 +33,7 @@ from freehold.snowflake.model.fields import (
     tags,
     unsupported,
 )
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
 from freehold.snowflake.model.references import Scope
@@ -134,30 +143,32 @@ def _adoption_blocker(observation: Observation) -> str | None:
     return "it is a materialized view" if observation.row.get("is_materialized") == "true" else None
 
 
-VIEW = Kind(
+VIEW = ObjectKind(
     spec=ViewSpec,
     domain=Domain.SCHEMA,
-    object_type="VIEW",
-    level=Scope.SCHEMA,
+    type=ObjectType("VIEW", Scope.SCHEMA, namespace="TABLE"),
     holds_data=False,
-    namespace_class="TABLE",
-    create_or_alter=True,
+    privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
+    queries=(
+        Query(DETAIL, Target.describe),
+        Query(column_policies.DETAIL, column_policies.references_query),
+        *_view_columns.DATA_METRIC_QUERIES,
+    ),
+    status=StatusOptions(
+        # The spec already contains the query.
+        volatile={"text"}
+    ),
+    alter=AlterOptions(create_or_alter=True),
+    adoption=Adoption(check=_adoption_blocker),
+    health=Health(
+        check=lambda observation: Broken(observation.broken) if observation.broken else None,
+        error_codes=_BROKEN_VIEW_ERRORS,
+    ),
     rules=(
         *IN_SCHEMA_RULES,
         only_when(("recursive",), "has(self.columns)", "a recursive view needs columns"),
         only_when(("dataMetricFunctions",), "has(self.dataMetricSchedule)", "set dataMetricSchedule, too"),
     ),
-    privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
-    # The spec already contains the query.
-    volatile=frozenset({"text"}),
-    details={
-        DETAIL: Target.describe,
-        column_policies.DETAIL: column_policies.references_query,
-        **_view_columns.DATA_METRIC_QUERIES,
-    },
-    adoptable=_adoption_blocker,
-    broken_by=_BROKEN_VIEW_ERRORS,
-    ailment=lambda observation: observation.broken or None,
-    faults=_validate,
-    advice=_warnings,
+    validate=_validate,
+    warnings=_warnings,
 )

@@ -12,7 +12,6 @@ from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError, Unreachable
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.statements import build_create_grant
 from freehold.snowflake.sql import bindings
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.worker import Result, RetryableError
@@ -87,7 +86,8 @@ async def test_missing_create_privilege_suggests_grant(
     ],
 )
 def test_create_privilege_is_granted_on_container(kind: str, parts: tuple[str, ...], grant: str) -> None:
-    assert str(build_create_grant(KINDS[kind], KINDS[kind].target(parts), "my role")) == grant
+    error = f"Insufficient privileges to operate on {KINDS[kind].scope.name.lower()} 'd'"
+    assert KINDS[kind].permission_hint(KINDS[kind].target(parts), "my role", error) == f"Run {grant}."
 
 
 def test_remedy_names_required_system_role() -> None:

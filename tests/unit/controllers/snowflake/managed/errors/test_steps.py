@@ -99,7 +99,7 @@ async def test_warehouse_is_resumed_after_any_failure(refused: str, sent: list[s
 @pytest.mark.parametrize("limit", [None, timedelta(seconds=300)])
 async def test_statements_use_timeout_of_kind(limit: timedelta | None) -> None:
     snowflake = RunningWarehouse()
-    await change_type(snowflake, replace(WAREHOUSE, statement_limit=limit))
+    await change_type(snowflake, replace(WAREHOUSE, statement_timeout=limit))
     assert snowflake.limits == {limit}
 
 

@@ -12,6 +12,7 @@ from freehold.base.identity import Binding
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import ShowOptions
 from freehold.snowflake.planner.state import Absence
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -27,7 +28,7 @@ PROOF = OwnershipProof(how="created", created_on=START_TIME, role="R", time=STAR
 async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, expected: Absence) -> None:
     """For example, a role that can see all other objects is not shown any shares."""
     env = ReconcilerEnv(CrashPoint(0, done=False))
-    kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
+    kind = replace(WAREHOUSE, show=ShowOptions(proves_absence=shown))
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
     client = ExternalClient(env.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
     assert await client.observe_ignoring_parent(PROOF) is expected

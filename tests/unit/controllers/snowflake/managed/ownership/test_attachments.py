@@ -13,8 +13,7 @@ from freehold.snowflake.kinds.security.network_policy_attachment import (
     NETWORK_POLICY_ATTACHMENT,
     NetworkPolicyAttachmentSpec,
 )
-from freehold.snowflake.model.kind import NO_TIMESTAMP
-from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide import decide

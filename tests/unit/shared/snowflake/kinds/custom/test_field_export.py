@@ -13,8 +13,9 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import ObjectType, StatusOptions
 from freehold.snowflake.model.fields import object_name, prop
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -29,7 +30,13 @@ class LoginSpec(SnowflakeSpec):
     email: str | None = prop("EMAIL", show="email")
 
 
-LOGIN = Kind(LoginSpec, Domain.ACCOUNT, "LOGIN", Scope.ACCOUNT, holds_data=False, sensitive=frozenset({"url", "owner"}))
+LOGIN = ObjectKind(
+    spec=LoginSpec,
+    domain=Domain.ACCOUNT,
+    type=ObjectType("LOGIN", Scope.ACCOUNT),
+    holds_data=False,
+    status=StatusOptions(sensitive={"url", "owner"}),
+)
 WAREHOUSE = KINDS["Warehouse"]
 
 
@@ -60,7 +67,7 @@ def test_secret_field_group_is_reported_as_one_path() -> None:
 
 def test_storage_integration_outputs_are_sensitive() -> None:
     integration = KINDS["StorageIntegrationAWS"]
-    for name in integration.outputs:
+    for name in integration.status.outputs:
         assert field_export.find_sensitive_field(integration, ("outputs", name)) == f".status.outputs.{name}"
     assert field_export.find_sensitive_field(integration, ("outputs",))
     assert field_export.find_sensitive_field(WAREHOUSE, ("outputs",)) is None
@@ -73,7 +80,9 @@ def test_task_definition_config_and_condition_are_sensitive(column: str) -> None
 
 def test_show_output_without_sensitive_columns_can_be_exported() -> None:
     assert field_export.find_sensitive_field(WAREHOUSE, ("showOutput",)) is None
-    assert field_export.find_sensitive_field(replace(WAREHOUSE, sensitive=frozenset({"size"})), ("showOutput",))
+    assert field_export.find_sensitive_field(
+        replace(WAREHOUSE, status=StatusOptions(sensitive={"size"})), ("showOutput",)
+    )
 
 
 @pytest.mark.parametrize("path", [".spec.name", "status.x", ".status.", ".status.a..b", ".status.a[0]", ""])

@@ -8,6 +8,7 @@ import pytest
 
 from freehold.snowflake.kinds.databases._replication import find_local_row
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import Unmanageable
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 
 SECONDARY = KINDS["SecondaryDatabase"]
@@ -56,19 +57,19 @@ def test_own_row_is_unknown_without_detail_queries() -> None:
 def test_only_unpromoted_replica_is_adopted_or_dropped(
     rows: tuple[dict[str, Any], ...], unmanageable: bool, replica: bool
 ) -> None:
-    assert SECONDARY.disowned is not None
-    assert SECONDARY.spared is not None
-    assert bool(SECONDARY.disowned(_observation(*rows))) is unmanageable
-    assert (SECONDARY.adoptable(_observation(*rows)) is None) is replica
-    assert (SECONDARY.spared(_observation(*rows)) is None) is replica
+    assert SECONDARY.health is not None
+    assert SECONDARY.drop.veto is not None
+    assert isinstance(SECONDARY.health.check(_observation(*rows)), Unmanageable) is unmanageable
+    assert (SECONDARY.adoption.check(_observation(*rows)) is None) is replica
+    assert (SECONDARY.drop.veto(_observation(*rows)) is None) is replica
 
 
 def test_drop_is_vetoed_without_detail_queries() -> None:
-    assert SECONDARY.spared is not None
-    assert SECONDARY.spared(Observation({"name": "DB"})) is not None
+    assert SECONDARY.drop.veto is not None
+    assert SECONDARY.drop.veto(Observation({"name": "DB"})) is not None
 
 
 def test_name_that_differs_from_primary_produces_warning() -> None:
     for name, warned in (("DB", False), ("COPY", True)):
         spec = SECONDARY.spec.model_validate({"name": name, "asReplicaOf": "ORG.ACC1.DB"})
-        assert any("won't find" in each for each in SECONDARY.advice(spec)) is warned
+        assert any("won't find" in each for each in SECONDARY.warnings(spec)) is warned

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.statements import build_create, build_drop
 
 
 @pytest.mark.parametrize(("column", "clause", "domain"), [(None, "", "TABLE"), ("C", ' MODIFY COLUMN "C"', "COLUMN")])
@@ -17,6 +16,6 @@ def test_tags_are_set_with_alter_iceberg_table(column: str | None, clause: str, 
         next(kind.resolve_names(spec, "n", KINDS))
     (target,) = map(kind.target_for, done.value.value)
     alter, tag = f'ALTER ICEBERG TABLE "D"."S"."I"{clause}', 'TAG "D"."S"."T"'
-    assert build_create(kind, target, spec).text == f"{alter} SET {tag} = 'v'"
-    assert build_drop(kind, target, None).text == f"{alter} UNSET {tag}"
+    assert kind.build_create(target, spec).text == f"{alter} SET {tag} = 'v'"
+    assert kind.build_drop(target, None).text == f"{alter} UNSET {tag}"
     assert kind.build_show(target).text.endswith(f"'{domain}'))")

@@ -345,7 +345,7 @@ def test_inherited_grants_have_no_grant_option(option: bool) -> None:
         "withGrantOption": option,
         "onSchemaObject": {"inherited": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
     }
-    (error,) = KIND.faults(KIND.spec.model_validate({"accountRole": "R", **spec}))
+    (error,) = KIND.validate(KIND.spec.model_validate({"accountRole": "R", **spec}))
     assert error.startswith("spec.withGrantOption: an inherited grant")
 
 
@@ -376,7 +376,7 @@ def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     assert len(binding_names("GrantPrivilegesToDatabaseRole", of_database)) == 3
     single = binding_names("GrantPrivilegesToAccountRole", {"accountRole": "R", "privileges": ["MONITOR"], **on_task})
     assert set(single) < set(binding_names("GrantPrivilegesToAccountRole", spec))
-    (warning,) = KIND.advice(KIND.spec.model_validate(spec))
+    (warning,) = KIND.warnings(KIND.spec.model_validate(spec))
     assert "each privilege granted by itself" in warning
 
 
@@ -493,7 +493,7 @@ def test_name_with_many_quotes_is_rejected_quickly() -> None:
     ],
 )
 def test_accountadmin_only_privilege_produces_warning(spec: dict[str, Any], *, warned: bool) -> None:
-    warnings = KIND.advice(KIND.spec.model_validate({"accountRole": "R", **spec}))
+    warnings = tuple(KIND.warnings(KIND.spec.model_validate({"accountRole": "R", **spec})))
     assert bool(warnings) is warned
     if warned:
         assert "only ACCOUNTADMIN can grant EXECUTE TASK" in warnings[0]
@@ -514,7 +514,7 @@ def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dic
     future = {"objectTypePlural": "TABLES", **future}
     spec = {"accountRole": "R", "privileges": ["SELECT"], "onSchemaObject": {"future": future}}
     for kind, fields in ((KIND, spec), (KINDS["GrantOwnership"], {"accountRole": "R", "future": future})):
-        warnings = [each for each in kind.advice(kind.spec.model_validate(fields)) if "has no effect" in each]
+        warnings = [each for each in kind.warnings(kind.spec.model_validate(fields)) if "has no effect" in each]
         assert bool(warnings) is warned
         assert not warned or "future grants of its own on tables" in warnings[0]
 
@@ -525,6 +525,6 @@ def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dic
 def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, warning: str) -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": object_type, "objectName": "D.S.X", "accountRole": "R"}
-    warnings = kind.advice(kind.spec.model_validate(spec))
+    warnings = tuple(kind.warnings(kind.spec.model_validate(spec)))
     assert warning in " ".join(warnings)
     assert len(warnings) == (2 if warning else 1)

@@ -14,7 +14,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.statements import build_create, build_drop
 from freehold.snowflake.planner.validation import validate_spec
 from tests.harness.fakes.emulated_account import OUR_ROLE, InProcessAccount
 
@@ -102,10 +101,10 @@ def differing_fields(account: InProcessAccount, kind: Kind, spec: dict[str, Any]
     desired = kind.spec.model_validate(NAME | spec)
     assume(validate_spec(kind, desired) == ())
     target = kind.target(("D", "PUBLIC", "X"))
-    account.sql(build_create(kind, target, desired).text, OUR_ROLE)
+    account.sql(kind.build_create(target, desired).text, OUR_ROLE)
     (row,) = account.sql(f"SHOW {kind.object_type}S LIKE 'X' IN SCHEMA D.PUBLIC", OUR_ROLE)
     described = tuple(account.sql(f"DESCRIBE {kind.object_type} {target.name}", OUR_ROLE))
-    account.sql(build_drop(kind, target, None).text, OUR_ROLE)
+    account.sql(kind.build_drop(target, None).text, OUR_ROLE)
     observation = Observation(row, details={"describe": described})
     tracked = [each.name for each in kind.fields if each.value(desired) is not None]
     return [each.field.name for each in diff.diff_fields(kind, desired, observation, tracked, ())]

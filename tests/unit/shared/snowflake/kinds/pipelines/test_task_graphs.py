@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from freehold.snowflake.kinds.pipelines._task_graph import around_drop
+from freehold.snowflake.kinds.pipelines._task_graph import SUSPENSION
 from freehold.snowflake.kinds.pipelines.task import TASK
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Change, Target
@@ -37,7 +37,7 @@ FINALIZER: Row = {
 def test_running_root_is_suspended_while_task_in_its_graph_is_dropped(
     rows: tuple[Row, ...], expected: list[str]
 ) -> None:
-    steps = around_drop(Target("TASK", ("D", "S", "T")), rows)
+    steps = SUSPENSION.around_drop(Target("TASK", ("D", "S", "T")), rows)
     assert [each.statement.text for each in steps] == expected
     assert [each.resumes is not None for each in steps] == [text.endswith("RESUME") for text in expected]
 

@@ -13,6 +13,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError, TruncatedResult
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import Broken
 from freehold.snowflake.model.observation import Depth, Observation, Parameter
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from tests.integration.snowflake.helpers import TAG
@@ -112,7 +113,8 @@ async def test_view_broken_by_table_change_is_observed_and_reported(
     assert observation is not None
     assert (observation.row["is_secure"], observation.details) == ("false", {})
     assert observation.broken.startswith("002057")
-    assert view.ailment(observation) == observation.broken
+    assert view.health is not None
+    assert view.health.check(observation) == Broken(observation.broken)
 
 
 async def test_missing_object_returns_none(observe: BoundObserver) -> None:

@@ -15,7 +15,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.worker import Result, RetryableError
-from freehold_controllers.snowflake.managed.create import _permission_hint
 from freehold_controllers.snowflake.managed.drop import explain_drop_error
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
@@ -92,10 +91,11 @@ def test_create_privilege_is_granted_on_container(kind: str, parts: tuple[str, .
 
 def test_remedy_names_required_system_role() -> None:
     kind = KINDS["ResourceMonitor"]
-    client: Any = SimpleNamespace(kind=kind, target=kind.target(("RM",)), role="R")
     error = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
 
-    assert _permission_hint(client, error).startswith("Only ACCOUNTADMIN may: name it in useRole")
+    assert kind.permission_hint(kind.target(("RM",)), "R", error.message).startswith(
+        "Only ACCOUNTADMIN may: name it in useRole"
+    )
 
 
 @pytest.mark.parametrize(
@@ -117,12 +117,11 @@ def test_remedy_names_privileges_only_accountadmin_can_grant(
 ) -> None:
     kind = KINDS["GrantPrivilegesToAccountRole"]
     target = kind.target_for(bindings.grant(privilege, securable, bindings.object_part("ROLE", "R")))
-    client: Any = SimpleNamespace(kind=kind, target=target, role="R")
     error = SnowflakeError("Grant not executed: Insufficient privileges.", number=3102, sqlstate="42501")
 
     assert "MANAGE GRANTS" in error.remedy
-    assert _permission_hint(client, error).startswith(remedy)
-    assert bool(_permission_hint(client, error)) is bool(remedy)
+    assert kind.permission_hint(target, "R", error.message).startswith(remedy)
+    assert bool(kind.permission_hint(target, "R", error.message)) is bool(remedy)
 
 
 async def test_terminal_error_uses_slow_resync_until_spec_changes(env: ReconcilerEnv) -> None:

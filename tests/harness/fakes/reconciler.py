@@ -34,6 +34,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.common.claim_gc import ClaimCollector
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import CachedSecret, SecretCache
@@ -371,7 +372,7 @@ def build_dependencies(
         secrets=FakeSecrets(secrets or {}),
         recorder=ListRecorder(events),
         tracker=DependencyTracker(),
-        claim_index=ClaimIndex(),
+        claim_index=ClaimIndex(KINDS),
         reflectors=reflectors,
         allowed_privileged_roles=frozenset(),
         conflict_detail=OwnerDetail.NAMESPACE,
@@ -471,6 +472,13 @@ class ReconcilerEnv:
         stored["spec"] |= spec
         kind = KINDS[self.kind]
         return hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
+
+    def new_collector(self, covers: Callable[[str], bool] = lambda _: True) -> ClaimCollector:
+        """Return the claim collector of a new process that has seen all stored claims. It never pauses."""
+        store = self.new_reconciler()._deps.store
+        self.sync_claim_index()
+        claims, holders = self.reflectors[CLAIM.kind], [self.reflectors[kind] for kind in KINDS]
+        return ClaimCollector(store, self.claim_index, claims, holders, timedelta(0), covers, timedelta(0))
 
     def sync_claim_index(self) -> None:
         """Add all stored claims to the claim index."""

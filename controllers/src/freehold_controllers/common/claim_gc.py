@@ -7,22 +7,20 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
 from prometheus_client import Gauge
 
-from freehold.catalog.registry import DECLARED_KINDS
+from freehold.api.resource import ResourceType
 from freehold.claims.acquire import garbage_collect
-from freehold.claims.model import CLAIM
+from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
+from freehold.kube.informer import Reflector
 from freehold.kube.objects import Object
-from freehold.snowflake.model.kind import Kind
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common.claim_index import ClaimIndex
-from freehold_controllers.snowflake.managed.context import Dependencies
 
 MIN_CHECK_INTERVAL = timedelta(seconds=0.2)
 """Minimum time between two claim checks. Each check costs a few live reads."""
@@ -40,13 +38,8 @@ _ORPHANED_CLAIMS = Gauge(
     registry=REGISTRY,
 )
 
-_KINDS_WITH_CLAIMS = tuple(name for name, each in DECLARED_KINDS.items() if isinstance(each, Kind) or each.identities)
 
 _log = logging.getLogger(__name__)
-
-
-def _all_namespaces(_namespace: str) -> bool:
-    return True
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,89 +57,76 @@ class ClaimStats:
     candidates: Sequence[str]
 
 
-def compute_claim_stats(
-    claim_index: ClaimIndex,
-    resources: Mapping[str, Collection[Object]],
-    covers: Callable[[str], bool] = _all_namespaces,
-) -> ClaimStats:
-    """Count.
+@dataclass(frozen=True, slots=True)
+class ClaimCollector:
+    """Garbage-collects claims and exports their metrics.
 
-    Args:
-        claim_index: the claims.
-        resources: all resources by kind; kinds of which not all are known yet aren't counted.
-        covers: whether a namespace is ours to work in; what is in others, and whose claims, doesn't count.
+    Attributes:
+        claims: Informer cache of the claims, which feeds `claim_index`.
+        holders: Informer caches of the enabled kinds that hold claims.
+        interval: Time over which the checks of one round are spread.
+        covers: Returns True for namespaces that this installation manages. All others are ignored.
+        min_check_interval: Minimum time between two checks. With many claims, a round takes longer than `interval`.
     """
-    unclaimed, orphaned = Counter(dict.fromkeys(resources, 0)), Counter(dict.fromkeys(resources, 0))
-    holders = {holder: claims for holder, claims in claim_index.holders.items() if covers(holder[2])}
-    existing = set()
-    for kind, kind_resources in resources.items():
-        group = DECLARED_KINDS[kind].resource.path.group
-        for resource in filter(lambda resource: covers(resource.namespace), kind_resources):
-            key = (group, kind, resource.namespace, resource.name)
-            existing.add(key)
-            unclaimed[kind] += key not in holders and _needs_claim(resource)
-    for holder, claims in holders.items():
-        if holder[1] in resources and holder not in existing:
-            orphaned[holder[1]] += sum(claims.values())
-    candidates = [name for claims in holders.values() for name, may_own_object in claims.items() if not may_own_object]
-    return ClaimStats(unclaimed, orphaned, candidates)
+
+    store: ClaimStore
+    claim_index: ClaimIndex
+    claims: Reflector
+    holders: Sequence[Reflector]
+    interval: timedelta
+    covers: Callable[[str], bool] = lambda _: True
+    min_check_interval: timedelta = MIN_CHECK_INTERVAL
+
+    async def run(self) -> None:
+        """Garbage-collect claims until canceled."""
+        try:
+            while True:
+                await self.collect_once()
+        finally:
+            # A process that no longer collects must not keep exporting stale values.
+            _UNCLAIMED_RESOURCES.clear()
+            _ORPHANED_CLAIMS.clear()
+
+    async def collect_once(self) -> None:
+        """Update the metrics, then check each candidate."""
+        candidates: Sequence[str] = ()
+        if self.claims.synced.is_set():
+            stats = self.compute_stats(
+                {each.path: each.store.values() for each in self.holders if each.synced.is_set()}
+            )
+            for kind in stats.unclaimed:
+                _UNCLAIMED_RESOURCES.labels(kind).set(stats.unclaimed[kind])
+                _ORPHANED_CLAIMS.labels(kind).set(stats.orphaned[kind])
+            candidates = stats.candidates
+        pause = max(self.min_check_interval, self.interval / (len(candidates) + 1)).total_seconds()
+        for name in candidates:
+            await asyncio.sleep(pause)
+            try:
+                if await garbage_collect(self.store, name):
+                    _log.info("claim %s bound nobody, and told of no object: it was removed", name)
+            except (ApiError, ValueError) as error:
+                _log.info("claim %s can't be looked at now: %s", name, error)
+        await asyncio.sleep(pause)
+
+    def compute_stats(self, resources: Mapping[ResourceType, Collection[Object]]) -> ClaimStats:
+        """Return the statistics for the given kinds. `resources` must list all resources of each."""
+        unclaimed = {path.kind: 0 for path in resources}
+        orphaned = unclaimed.copy()
+        holders = {holder: claims for holder, claims in self.claim_index.holders.items() if self.covers(holder[2])}
+        existing = set()
+        for path, kind_resources in resources.items():
+            for resource in filter(lambda resource: self.covers(resource.namespace), kind_resources):
+                key = (path.group, path.kind, resource.namespace, resource.name)
+                existing.add(key)
+                unclaimed[path.kind] += key not in holders and _needs_claim(resource)
+        for holder, claims in holders.items():
+            if holder[1] in orphaned and holder not in existing:
+                orphaned[holder[1]] += sum(claims.values())
+        candidates = [name for claims in holders.values() for name, may_own in claims.items() if not may_own]
+        return ClaimStats(unclaimed, orphaned, candidates)
 
 
 def _needs_claim(resource: Object) -> bool:
     """Return True if the resource is expected to hold a claim."""
     policies: Mapping[str, object] = resource.spec.get("managementPolicies") or {}
     return not resource.deleting and not policies.get("observeOnly")
-
-
-async def run_claim_gc(
-    deps: Dependencies,
-    interval: timedelta,
-    covers: Callable[[str], bool] = _all_namespaces,
-    min_check_interval: timedelta = MIN_CHECK_INTERVAL,
-) -> None:
-    """Garbage-collect claims until canceled.
-
-    Args:
-        interval: Time over which the checks of one round are spread.
-        covers: Returns True for namespaces that this installation manages.
-        min_check_interval: Minimum time between two checks. With many claims, a round takes longer than `interval`.
-    """
-    try:
-        while True:
-            await collect_once(deps, interval, covers, min_check_interval)
-    finally:
-        # A process that no longer collects must not keep exporting stale values.
-        _UNCLAIMED_RESOURCES.clear()
-        _ORPHANED_CLAIMS.clear()
-
-
-async def collect_once(
-    deps: Dependencies,
-    interval: timedelta,
-    covers: Callable[[str], bool] = _all_namespaces,
-    min_check_interval: timedelta = MIN_CHECK_INTERVAL,
-) -> None:
-    """Update the metrics, then check each candidate. Takes the same arguments as `run_claim_gc`."""
-    reflectors = deps.reflectors
-    candidates: Sequence[str] = ()
-    if reflectors[CLAIM.kind].synced.is_set():
-        watched = (kind for kind in _KINDS_WITH_CLAIMS if kind not in deps.disabled)
-        resources = {kind: reflectors[kind].store.values() for kind in watched if reflectors[kind].synced.is_set()}
-        stats = compute_claim_stats(deps.claim_index, resources, covers)
-        for kind in resources:
-            _UNCLAIMED_RESOURCES.labels(kind).set(stats.unclaimed[kind])
-            _ORPHANED_CLAIMS.labels(kind).set(stats.orphaned[kind])
-        candidates = stats.candidates
-    pause = max(min_check_interval, interval / (len(candidates) + 1)).total_seconds()
-    for name in candidates:
-        await asyncio.sleep(pause)
-        await _collect_claim(deps, name)
-    await asyncio.sleep(pause)
-
-
-async def _collect_claim(deps: Dependencies, name: str) -> None:
-    try:
-        if await garbage_collect(deps.store, name):
-            _log.info("claim %s bound nobody, and told of no object: it was removed", name)
-    except (ApiError, ValueError) as error:
-        _log.info("claim %s can't be looked at now: %s", name, error)

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 
 from pydantic import ValidationError
 
 from freehold.base.identity import Identity
 from freehold.claims.model import ClaimSpec, Holder
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.registry import KINDS
 
 _HolderKey = tuple[str, str, str, str]
 """Group, kind, namespace and name."""
@@ -22,14 +21,16 @@ _ContainerKey = tuple[str, tuple[str, ...]]
 class ClaimIndex:
     """Index of the cached claims. It may be stale, so it must never be the only safeguard against a DROP."""
 
-    def __init__(self) -> None:
+    def __init__(self, kinds: Container[str]) -> None:
+        """Index the claims whose holder is of one of these kinds."""
+        self._kinds = kinds
         self._by_container: defaultdict[_ContainerKey, dict[str, tuple[Identity, Key]]] = defaultdict(dict)
         self._by_holder: defaultdict[_HolderKey, dict[str, bool]] = defaultdict(dict)
 
     def on_change(self, before: Object | None, after: Object | None) -> None:
         """Update the index from a claim watch event."""
         for claim in filter(None, (before, after)):
-            if parsed := _parse_claim(claim):
+            if parsed := _parse_claim(claim, self._kinds):
                 identity, spec = parsed
                 container, held = self._by_container[_container_key(identity)], self._by_holder[spec.holder.key]
                 container.pop(claim.name, None)
@@ -64,11 +65,11 @@ def _container_key(identity: Identity) -> _ContainerKey:
     return identity.account, identity.parts[:1]
 
 
-def _parse_claim(stored: Object) -> tuple[Identity, ClaimSpec] | None:
-    """Parse a claim. Return None if it is invalid or its holder is not of a known Snowflake kind."""
+def _parse_claim(stored: Object, kinds: Container[str]) -> tuple[Identity, ClaimSpec] | None:
+    """Parse a claim. Return None if it is invalid or its holder is not of one of `kinds`."""
     try:
         spec = ClaimSpec.model_validate(stored.spec)
         identity = spec.identity.identity
     except (ValidationError, ValueError):
         return None
-    return (identity, spec) if spec.holder.kind in KINDS else None
+    return (identity, spec) if spec.holder.kind in kinds else None

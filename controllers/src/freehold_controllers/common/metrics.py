@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
-from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.telemetry.metrics import CallbackGauge
 from freehold_controllers.common.status import DRIFT_DETECTED, READY
 
@@ -22,8 +21,6 @@ _DRIFTED = CallbackGauge(
 
 _KNOWN_REASONS = frozenset(Reason)
 
-_POSTGRES_KINDS = frozenset(path.kind for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES))
-"""Kinds whose condition reasons are not members of `Reason`."""
 
 _LabelValues = tuple[str, ...]
 
@@ -31,8 +28,14 @@ _LabelValues = tuple[str, ...]
 class ResourceMetrics:
     """Counts resources from watch events. Every replica reports the same values."""
 
-    def __init__(self, covers: Callable[[str], bool] = lambda _: True) -> None:
-        """Count only resources in namespaces for which `covers` returns True."""
+    def __init__(self, covers: Callable[[str], bool] = lambda _: True, other_reasons: Container[str] = ()) -> None:
+        """Initialize the counts.
+
+        Args:
+            covers: Returns True for the namespaces to count.
+            other_reasons: Kinds whose condition reasons are not members of `Reason`.
+        """
+        self._other_reasons = other_reasons
         self._covers = covers
         self._counts: Counter[_LabelValues] = Counter()
         self._drifted: Counter[_LabelValues] = Counter()
@@ -45,19 +48,18 @@ class ResourceMetrics:
             if resource is not None and self._covers(resource.namespace):
                 # Use the raw status. This runs for every watch event, so parsing would be too slow.
                 conditions = {each["type"]: each for each in resource.status.get("conditions") or ()}
-                _adjust_count(self._counts, _ready_labels(resource.kind, conditions.get(READY)), delta)
+                _adjust_count(self._counts, self._ready_labels(resource.kind, conditions.get(READY)), delta)
                 if conditions.get(DRIFT_DETECTED, {}).get("status") == "True":
                     _adjust_count(self._drifted, (resource.kind,), delta)
+
+    def _ready_labels(self, kind: str, ready: Mapping[str, str] | None) -> _LabelValues:
+        # Unknown reasons come from other writers and would make the label cardinality unbounded.
+        if ready and (ready["reason"] in _KNOWN_REASONS or kind in self._other_reasons):
+            return kind, ready["status"], ready["reason"]
+        return kind, "", ""
 
 
 def _adjust_count(counts: Counter[_LabelValues], labels: _LabelValues, delta: int) -> None:
     counts[labels] += delta
     if not counts[labels]:
         del counts[labels]
-
-
-def _ready_labels(kind: str, ready: Mapping[str, str] | None) -> _LabelValues:
-    # Unknown reasons come from other writers and would make the label cardinality unbounded.
-    if ready and (ready["reason"] in _KNOWN_REASONS or kind in _POSTGRES_KINDS):
-        return kind, ready["status"], ready["reason"]
-    return kind, "", ""

@@ -11,8 +11,6 @@ from dataclasses import dataclass, field
 from freehold.kube.errors import ApiError, Forbidden
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import SECRETS, Key, Object
-from freehold.snowflake.client.errors import SecretNotFound
-from freehold.snowflake.provider.authentication import secret_name
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.runtime.manager import Manager
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch
@@ -51,7 +49,9 @@ class CachedSecret:
 class SecretCache:
     """Watches each Secret from the first time it is requested."""
 
-    def __init__(self, manager: Manager, tracker: DependencyTracker) -> None:
+    def __init__(self, manager: Manager, tracker: DependencyTracker, denied: type[Exception] = PermissionError) -> None:
+        """Initialize the cache. `read` raises `denied` with a message for users if it may not read a Secret."""
+        self._denied = denied
         self._manager = manager
         self._tracker = tracker
         self._watched: dict[NamespacedName, Reflector] = {}
@@ -69,12 +69,12 @@ class SecretCache:
         """Return a Secret, and enqueue `dependent` when it changes.
 
         Raises:
-            SecretNotFound: Freehold is not allowed to read the Secret.
+            Exception: The constructor's `denied`, if Freehold is not allowed to read the Secret.
             ApiError: The API server did not respond.
         """
         reflector = await self._get_reflector(dependent, namespace, name)
         if isinstance(reflector.failure, Forbidden):
-            raise SecretNotFound(
+            raise self._denied(
                 f"Freehold may not read Secret {namespace}/{name}: bind the ClusterRole {SECRETS_ROLE_BINDING} to the "
                 f"service accounts of its controllers by a RoleBinding {SECRETS_ROLE_BINDING} in namespace {namespace}"
             )
@@ -137,11 +137,6 @@ class SecretCache:
         )
         self._watched[namespace, name] = reflector = self._manager.watch(watch)
         return reflector
-
-
-def credentials_secret_name(config: Object) -> str:
-    """Return the name of a ProviderConfig's credentials Secret, or an empty string if it needs none."""
-    return secret_name(config.spec)
 
 
 def _decode_data(secret: Object) -> dict[str, bytes]:

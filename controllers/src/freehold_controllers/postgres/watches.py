@@ -54,7 +54,7 @@ class EventMapper:
         self._tracker = tracker
         self._last_seen: dict[Key, Object] = {}
         self._routes: dict[Key, Key | None] = {}
-        self._metrics = ResourceMetrics()
+        self._metrics = ResourceMetrics(other_reasons={CLUSTER_CLASSES.kind, CLUSTERS.kind, DATABASES.kind})
 
     def keys(self) -> set[Key]:
         """Return the reconcile keys of all known objects."""

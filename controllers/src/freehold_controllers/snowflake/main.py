@@ -39,6 +39,7 @@ from freehold.kube.lease_lock import LeaseLock
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
 from freehold.kube.probes import Endpoints
 from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.errors import SecretNotFound
 from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.rate_limiter import RateLimits
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
@@ -53,7 +54,7 @@ from freehold.snowflake.provider.config import (
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry import logs, tracing
-from freehold_controllers.common.claim_gc import run_claim_gc
+from freehold_controllers.common.claim_gc import ClaimCollector
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.metrics import ResourceMetrics
@@ -87,6 +88,9 @@ Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Statements at once,
 
 EAGER_KINDS = frozenset({PROVIDER_CONFIG.kind, FIELD_EXPORT.name})
 """Kinds that propagate values, such as a new password. See `KeyHooks`."""
+
+_KINDS_WITH_CLAIMS = (*KINDS, *(name for name, each in CUSTOM_KINDS.items() if each.identities))
+_POSTGRES_KINDS = frozenset(name for name, each in CUSTOM_KINDS.items() if each.domain is Domain.POSTGRES)
 
 
 class Mode(StrEnum):
@@ -196,7 +200,7 @@ async def serve(
     sql_policy: ScriptPolicy,
 ) -> None:
     """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
-    tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(), InFlightStatements(statement_timeout)
+    tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(KINDS), InFlightStatements(statement_timeout)
     read_only = mode is Mode.READ_ONLY
     kube = KubeClient.from_environment()
     # Locks use the membership lease duration, so a replica that takes over from a failed one soon gets its locks too.
@@ -223,7 +227,7 @@ async def serve(
                 custom_reconcilers,
                 tracker,
                 claim_index,
-                ResourceMetrics(settings.covers),
+                ResourceMetrics(settings.covers, other_reasons=_POSTGRES_KINDS),
                 in_flight,
                 AccountRateLimits(rate_sharing.rate_limiter, rate_limits),
                 snowflake,
@@ -244,7 +248,7 @@ async def serve(
             on_lost=reset_unacknowledged_connections,
         )
         configs = manager.reflectors[PROVIDER_CONFIG.kind].store
-        secrets = SecretCache(manager, tracker)
+        secrets = SecretCache(manager, tracker, denied=SecretNotFound)
         deps = Dependencies(
             kube=kube,
             namespace=settings.namespace,
@@ -272,7 +276,11 @@ async def serve(
         by_kind |= {path.kind: factory(deps) for path, factory in custom_reconcilers.items()}
         singletons: list[BackgroundTask] = [locks.run_garbage_collector] if collects_garbage else []
         if collects_garbage and not read_only:
-            singletons.append(partial(run_claim_gc, deps, settings.resync, settings.covers))
+            holders = [manager.reflectors[kind] for kind in _KINDS_WITH_CLAIMS if kind not in disabled]
+            claims = manager.reflectors[CLAIM.kind]
+            singletons.append(
+                ClaimCollector(deps.store, claim_index, claims, holders, settings.resync, settings.covers).run
+            )
         snowflake.breakers.add_listener(
             partial(
                 _on_breaker_change, manager, snowflake, reconciles_configs=PROVIDER_CONFIG.path in custom_reconcilers

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -12,11 +11,12 @@ from freehold.claims.model import CLAIM
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.telemetry.metrics import REGISTRY
-from freehold_controllers.common.claim_gc import ClaimStats, collect_once, compute_claim_stats, run_claim_gc
+from freehold_controllers.common.claim_gc import ClaimStats
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
-NONE = timedelta(0)
+WAREHOUSES, DATABASES = KINDS["Warehouse"].resource.path, KINDS["Database"].resource.path
 UNKNOWN = {"attempt": 1, "since": "2026-11-30T12:00:00Z", "outcome": "sent"}
 PROOF = {"how": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
 INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
@@ -35,8 +35,7 @@ async def env_with_claim(**parts: Any) -> ReconcilerEnv:
 
 async def collect(env: ReconcilerEnv) -> list[str]:
     """Run one garbage collection and return the names of the claims that it read."""
-    reconciler = env.new_reconciler()
-    env.sync_claim_index()
+    collector = env.new_collector()
     read: list[str] = []
     original_hook = env.kube.before_request
 
@@ -45,7 +44,7 @@ async def collect(env: ReconcilerEnv) -> list[str]:
         original_hook(verb, plural, name)
 
     env.kube.before_request = before
-    await collect_once(reconciler._deps, NONE, min_check_interval=NONE)
+    await collector.collect_once()
     env.kube.before_request = original_hook
     return read
 
@@ -150,10 +149,9 @@ async def test_nothing_is_deleted_before_claim_cache_is_synced() -> None:
     env = await env_with_claim()
     env.kube.remove(env.path, "x", "n")
     env.kube.advance(GRACE_PERIOD)
-    reconciler = env.new_reconciler()
-    env.sync_claim_index()
+    collector = env.new_collector()
     env.reflectors[CLAIM.kind].synced.clear()
-    await collect_once(reconciler._deps, NONE, min_check_interval=NONE)
+    await collector.collect_once()
     assert env.claims
 
 
@@ -163,47 +161,39 @@ def resource(name: str, **spec: Any) -> Object:
 
 async def test_unclaimed_resources_and_orphaned_claims_are_counted_by_kind() -> None:
     env = await env_with_claim(evidence=PROOF)
-    env.new_reconciler()
-    env.sync_claim_index()
+    collector = env.new_collector()
     observing = resource("watching", managementPolicies={"observeOnly": True})
     deleting = Object({"metadata": {"name": "going", "namespace": "n", "deletionTimestamp": "2026-11-30T13:00:00Z"}})
-    with_holder = compute_claim_stats(
-        env.claim_index, {"Warehouse": [resource("x"), observing, deleting], "Database": []}
-    )
+    with_holder = collector.compute_stats({WAREHOUSES: [resource("x"), observing, deleting], DATABASES: []})
     assert with_holder == ClaimStats({"Warehouse": 0, "Database": 0}, {"Warehouse": 0, "Database": 0}, [])
-    without_holder = compute_claim_stats(env.claim_index, {"Warehouse": [resource("y"), resource("z")]})
+    without_holder = collector.compute_stats({WAREHOUSES: [resource("y"), resource("z")]})
     assert without_holder == ClaimStats({"Warehouse": 2}, {"Warehouse": 1}, [])
 
 
 async def test_claims_of_another_installation_are_neither_counted_nor_deleted() -> None:
     env = await env_with_claim()
-    reconciler = env.new_reconciler()
-    env.sync_claim_index()
+    collector = env.new_collector(lambda namespace: namespace != "n")
     env.kube.remove(env.path, "x", "n")
-    resources = {"Warehouse": [resource("y")]}
-    assert compute_claim_stats(env.claim_index, resources, lambda namespace: namespace != "n") == ClaimStats(
-        {"Warehouse": 0}, {"Warehouse": 0}, []
-    )
+    resources = {WAREHOUSES: [resource("y")]}
+    assert collector.compute_stats(resources) == ClaimStats({"Warehouse": 0}, {"Warehouse": 0}, [])
     env.kube.advance(GRACE_PERIOD)
-    await collect_once(reconciler._deps, NONE, lambda namespace: namespace != "n", NONE)
+    await collector.collect_once()
     assert env.claims
 
 
 async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
     env = await env_with_claim(evidence=PROOF)
-    env.new_reconciler()
-    env.sync_claim_index()
-    assert compute_claim_stats(env.claim_index, {"Database": []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
+    collector = env.new_collector()
+    assert collector.compute_stats({DATABASES: []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
 
 async def test_metrics_are_exported_only_while_collector_runs() -> None:
     env = await env_with_claim(evidence=PROOF)
-    reconciler = env.new_reconciler()
-    env.sync_claim_index()
-    collector = asyncio.create_task(run_claim_gc(reconciler._deps, NONE))
+    collector = env.new_collector()
+    task = asyncio.create_task(collector.run())
     await asyncio.sleep(0)
     sample = ("freehold_claims_without_holder", {"kind": "Warehouse"})
     assert REGISTRY.get_sample_value(*sample) == 1
-    collector.cancel()
-    await asyncio.gather(collector, return_exceptions=True)
+    task.cancel()
+    await asyncio.gather(task, return_exceptions=True)
     assert REGISTRY.get_sample_value(*sample) is None

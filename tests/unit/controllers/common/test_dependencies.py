@@ -10,6 +10,7 @@ import pytest
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import Holder, new_claim
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.snowflake.managed.external import InFlightStatements
@@ -96,7 +97,7 @@ def test_new_claim_enqueues_all_dependents_except_its_holder() -> None:
 
 
 def test_index_finds_claims_inside_container() -> None:
-    index = ClaimIndex()
+    index = ClaimIndex(KINDS)
     for each in (
         claim("a", "D", "S"),
         claim("b", "D", "S2", holder="y"),
@@ -113,7 +114,7 @@ def test_index_finds_claims_inside_container() -> None:
 
 
 def test_index_finds_claims_by_holder_name() -> None:
-    index = ClaimIndex()
+    index = ClaimIndex(KINDS)
     own_holder = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="n", name="x", uid="another")
     index.on_change(None, claim("a", "D", "S"))
     index.on_change(None, claim("b", "D", "S2"))

@@ -47,7 +47,7 @@ def test_unknown_reason_creates_no_series() -> None:
 
 
 def test_postgres_reasons_are_counted() -> None:
-    ResourceMetrics().on_change(
+    ResourceMetrics(other_reasons={"PostgresCluster"}).on_change(
         None, Object({"kind": "PostgresCluster", "metadata": {}, "status": resource("False", "CNPGDiskFull").status})
     )
 

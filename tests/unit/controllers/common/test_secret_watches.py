@@ -111,3 +111,12 @@ async def test_secret_is_watched_by_name_while_referenced(
         eviction.cancel()
         manager.stop()
         await running
+
+
+async def test_forbidden_secret_raises_the_configured_error() -> None:
+    manager = SingleWatchManager(MemoryKube())
+    secrets = SecretCache(manager, DependencyTracker(), denied=LookupError)
+    reading = asyncio.create_task(secrets.read(USER, "n", "password"))
+    (await manager.started.get())._record_failure(Forbidden(403, "", "no"))
+    with pytest.raises(LookupError, match="n/password"):
+        await reading

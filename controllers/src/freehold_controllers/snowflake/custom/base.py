@@ -65,20 +65,17 @@ class ReconcileContext:
         return is_abandoned(self.resource.annotations)
 
     def parse_spec(self, model: type[M]) -> M:
-        """Parse and validate the spec. The kind's own validation is skipped while the resource is being deleted.
+        """Parse the spec.
 
         Raises:
             ReconcileError: The spec is invalid.
         """
         try:
-            spec = model.model_validate(self.resource.spec)
+            return model.model_validate(self.resource.spec)
         except ValidationError as error:
             raise ReconcileError(
                 Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
             ) from error
-        if not self.resource.deleting:
-            self.check_spec(spec)
-        return spec
 
     def check_spec(self, spec: Model) -> None:
         """Raise `ReconcileError` if a spec check of admission fails."""

@@ -44,6 +44,7 @@ class FieldExportReconciler(CustomReconciler):
             message = "this installation writes no exports: have fieldExports.enabled set in the values of its chart"
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(FieldExportSpec)
+        ctx.check_spec(spec)
         # Acquire the claim first. A key has one writer, and other resources must not read the value.
         await ctx.acquire_claims(FIELD_EXPORT.claims(spec, ctx.resource.key, KUBERNETES_ACCOUNT_KEY), "Kubernetes")
         text = await self._read_value(ctx, spec)

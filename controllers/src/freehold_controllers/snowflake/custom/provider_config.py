@@ -33,6 +33,7 @@ from freehold.snowflake.client.errors import (
 )
 from freehold.snowflake.client.session import SessionInfo
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.authentication import secret_name
 from freehold.snowflake.provider.config import (
     PROVIDER_CONFIG,
     ProviderConfigStatus,
@@ -41,7 +42,7 @@ from freehold.snowflake.provider.config import (
 )
 from freehold_controllers.common import finalizers, status
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
-from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret, credentials_secret_name
+from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret
 from freehold_controllers.common.status import (
     CIRCUIT_OPEN,
     CREDENTIALS_HELD,
@@ -96,7 +97,7 @@ class CredentialProtector:
         """
         async with self._lock:
             current_name = secret.partial.name if secret.partial else None
-            previous_name = provider_config_status(config).held_secret
+            previous_name = status.parse_status(ProviderConfigStatus, config).held_secret
             if previous_name not in (None, current_name):
                 config = await self._release_secret(config, previous_name)
             if secret.partial is None:
@@ -116,13 +117,13 @@ class CredentialProtector:
             ProtectionError: Freehold is not allowed to remove the Secret's finalizer.
             ApiError: A request to the API server failed.
         """
-        if not (secret_name := provider_config_status(config).held_secret):
+        if not (held := status.parse_status(ProviderConfigStatus, config).held_secret):
             return config
         try:
-            await self._remove_finalizer(SECRETS, secret_name, config.namespace)
+            await self._remove_finalizer(SECRETS, held, config.namespace)
         except Forbidden as error:
             raise ProtectionError(
-                f"protectSecrets is off, so Freehold may not release Secret {secret_name}, which it held before: remove the "
+                f"protectSecrets is off, so Freehold may not release Secret {held}, which it held before: remove the "
                 f"Secret's finalizer {api_annotations.IN_USE} by hand"
             ) from error
         await self._release_role_binding(config.namespace)
@@ -136,10 +137,10 @@ class CredentialProtector:
             ApiError: A request to the API server failed.
         """
         async with self._lock:
-            if secret_name := provider_config_status(config).held_secret:
-                config = await self._release_secret(config, secret_name)
+            if held := status.parse_status(ProviderConfigStatus, config).held_secret:
+                config = await self._release_secret(config, held)
             # Release the RoleBinding after the Secret, because it grants the permission to update the Secret.
-            if not any(map(credentials_secret_name, await self._list_other_configs(config))):
+            if not any(await self._other_secret_names(config)):
                 await self._release_role_binding(config.namespace)
             await finalizers.remove(self._kube, PROVIDER_CONFIG.path, config, self._manager)
 
@@ -169,7 +170,7 @@ class CredentialProtector:
         return CachedSecret(patched.resource_version, secret.data, partial)
 
     async def _release_secret(self, config: Object, name: str) -> Object:
-        if name not in map(credentials_secret_name, await self._list_other_configs(config)):
+        if name not in await self._other_secret_names(config):
             try:
                 await self._remove_finalizer(SECRETS, name, config.namespace)
             except Forbidden as error:
@@ -193,19 +194,14 @@ class CredentialProtector:
         except NotFound:
             return
 
-    async def _list_other_configs(self, config: Object) -> Sequence[Object]:
-        """List the other ProviderConfigs in the namespace. The read is live, because a wrong release may be final."""
+    async def _other_secret_names(self, config: Object) -> Sequence[str]:
+        """List the Secrets of the namespace's other ProviderConfigs. The read is live, because a release may be final."""
         listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
-        return [each for each in listed if each.name != config.name]
+        return [secret_name(each.spec) for each in listed if each.name != config.name]
 
     async def _record_protected_secret(self, config: Object, name: str | None) -> Object:
-        new = provider_config_status(config).model_copy(update={"held_secret": name})
+        new = status.parse_status(ProviderConfigStatus, config).model_copy(update={"held_secret": name})
         return await status.write(self._kube, PROVIDER_CONFIG.path, config, new, self._manager)
-
-
-def provider_config_status(config: Object) -> ProviderConfigStatus:
-    """Parse the status of a ProviderConfig. Return an empty status if it is invalid."""
-    return status.parse_status(ProviderConfigStatus, config)
 
 
 _log = logging.getLogger(__name__)
@@ -255,13 +251,13 @@ class ProviderConfigReconciler:
         self._annotation_errors[config.key] = error
 
     async def _verify(self, config: Object) -> Result | PauseGroup:
-        deps, before, extra_updates = self._deps, provider_config_status(config), _KEEP_IN_USE
+        deps, before, extra_updates = self._deps, status.parse_status(ProviderConfigStatus, config), _KEEP_IN_USE
         version = before.secret_resource_version
         try:
             secret, settings = await deps.connector.settings(config.key, config)
             # Protect the Secret before the first login. Objects created with it need it again to be dropped.
             config, secret, extra_updates = await self._sync_protection(config, secret)
-            before, version = provider_config_status(config), secret.version
+            before, version = status.parse_status(ProviderConfigStatus, config), secret.version
             info = await deps.snowflake.verify(replace(settings, revision=config_revision(config, secret)))
         except CircuitOpen as error:
             # No login was attempted, so keep the existing conditions.

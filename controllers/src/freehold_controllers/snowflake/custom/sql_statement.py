@@ -52,7 +52,7 @@ from freehold_controllers.snowflake.custom.sql_statement_decide import (
     statement_hashes,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.drop import crd_terminating
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
 
@@ -190,7 +190,9 @@ class SQLStatementReconciler(CustomReconciler):
         self._attempted: dict[Key, tuple[int, set[ScriptPurpose]]] = {}
 
     async def reconcile(self, ctx: ReconcileContext) -> Result:
-        spec = self._validated_spec(ctx)
+        self._check_enabled()
+        spec = ctx.parse_spec(SQLStatementSpec)
+        ctx.check_spec(spec)
         if spec.paused:
             raise ReconcileError(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent")
         login = await self._login(ctx, spec)
@@ -202,7 +204,7 @@ class SQLStatementReconciler(CustomReconciler):
             held = await ctx.acquire_claims([statement_identity], login.account.name)
             (handle,) = held.handles
             await self._converge(ctx, spec, runner, handle, login)
-        intervals = self._deps.connector.intervals(*_provider_ref(ctx, spec))
+        intervals = self._deps.connector.intervals(*provider_ref(ctx.resource))
         return Result(interval=intervals.resync)
 
     async def clean_up(self, ctx: ReconcileContext) -> None:
@@ -223,7 +225,9 @@ class SQLStatementReconciler(CustomReconciler):
         if reason := await self._retention_reason(ctx, spec, claim):
             deps.record_event(ctx.resource, Reason.RELEASED, f"nothing is undone: {reason}")
             return
-        self._validated_spec(ctx)
+        # The SQL policy also applies to a resource that is being deleted.
+        self._check_enabled()
+        ctx.check_spec(spec)
         if spec.paused:
             message = "what has run isn't undone while spec.paused is true: set it to false"
             raise ReconcileError(Reason.DELETE_BLOCKED, message)
@@ -265,8 +269,8 @@ class SQLStatementReconciler(CustomReconciler):
 
     async def _retention_reason(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> str | None:
         """Return the reason not to run `spec.revert`, or None."""
-        self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *_provider_ref(ctx, spec)))
-        config = await self._deps.store.get(PROVIDER_CONFIG.path, *_provider_ref(ctx, spec)) or Object({})
+        self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *provider_ref(ctx.resource)))
+        config = await self._deps.store.get(PROVIDER_CONFIG.path, *provider_ref(ctx.resource)) or Object({})
         default = (config.spec.get("deletion") or {}).get("default")
         proof = claim.spec.evidence
         if config.annotations.get(ABANDON_DEPENDENTS) == "true":
@@ -404,21 +408,16 @@ class SQLStatementReconciler(CustomReconciler):
             attempted=attempted if generation == ctx.resource.generation else (),
         )
 
-    def _validated_spec(self, ctx: ReconcileContext) -> SQLStatementSpec:
-        """Parse the spec and check it against the SQL policy, even if the resource is being deleted."""
+    def _check_enabled(self) -> None:
         if not self._deps.sql_policy.enabled:
             message = (
                 "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
             )
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
-        spec = ctx.parse_spec(SQLStatementSpec)
-        if ctx.resource.deleting:
-            ctx.check_spec(spec)
-        return spec
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
         """Return the ProviderConfig's login after checking its allowlists."""
-        login = await self._deps.connector.login(ctx.key, *_provider_ref(ctx, spec), deleting=deleting)
+        login = await self._deps.connector.login(ctx.key, *provider_ref(ctx.resource), deleting=deleting)
         await ctx.check_references(spec)
         return login
 
@@ -434,10 +433,6 @@ class SQLStatementReconciler(CustomReconciler):
         if account.key != login.account.key:
             message = f"the statements have run in account {account.name}, and the ProviderConfig leads to another one"
             raise ReconcileError(Reason.ACCOUNT_CHANGED, message)
-
-
-def _provider_ref(ctx: ReconcileContext, spec: SQLStatementSpec) -> tuple[str, str]:
-    return spec.provider_ref.namespace or ctx.resource.namespace, spec.provider_ref.name
 
 
 def _resolved_progress(progress: ScriptProgress | None, *, ran: bool) -> ScriptProgress | None:

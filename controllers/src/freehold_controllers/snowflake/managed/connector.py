@@ -20,11 +20,12 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.provider.authentication import secret_name
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec, ProviderConfigStatus, parse_duration
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.common.secrets import CachedSecret, SecretCache, credentials_secret_name
+from freehold_controllers.common.secrets import CachedSecret, SecretCache
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,7 +142,7 @@ class Connector:
         except ValidationError as error:
             raise ConfigurationError(f"the manifest can't be used: {format_validation_error(error)}") from error
         secret = CachedSecret(None, None)
-        if name := credentials_secret_name(config):
+        if name := secret_name(config.spec):
             secret = await self._secrets.read(dependent, config.namespace, name)
         account = config.status.get("account") or {}
         settings = build_connection_settings(

@@ -26,10 +26,9 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_controllers.common import status
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
@@ -140,11 +139,6 @@ def provider_ref(resource: Object) -> tuple[str, str]:
 def provider_name(resource: Object) -> str:
     """Return the resource's ProviderConfig as `<namespace>/<name>`, the form that the Snowflake client uses."""
     return "/".join(provider_ref(resource))
-
-
-def parse_status(resource: Object) -> SnowflakeStatus:
-    """Parse the status of a resource. Return an empty status if it is invalid."""
-    return status.parse_status(SnowflakeStatus, resource)
 
 
 @dataclass(frozen=True, slots=True)

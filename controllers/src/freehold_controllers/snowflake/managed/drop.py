@@ -31,6 +31,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.observer.preflight import list_blocking_objects
 from freehold.snowflake.planner import decide_deletion, state
@@ -48,8 +49,9 @@ from freehold.snowflake.planner.state import Absence, ReconcileInput
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import parse_status
 from freehold_controllers.snowflake.managed import status, update
-from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, parse_status
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 _MAX_STATUS_WRITE_ATTEMPTS = 10
@@ -237,7 +239,7 @@ async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: 
 
 
 def _tracked_fields(managed: ManagedResource) -> Collection[str]:
-    return parse_status(managed.object).tracked_parameters or {}
+    return parse_status(SnowflakeStatus, managed.object).tracked_parameters or {}
 
 
 @asynccontextmanager

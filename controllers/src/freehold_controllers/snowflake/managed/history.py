@@ -11,12 +11,13 @@ from datetime import timedelta
 from freehold.api.reasons import WAITING, Blocked, Reason
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.observation import Depth
+from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold_controllers.common.last_success import LastSuccessMetrics
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
-from freehold_controllers.common.status import is_healthy
+from freehold_controllers.common.status import is_healthy, parse_status
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.managed.connector import Connector
-from freehold_controllers.snowflake.managed.context import parse_status, provider_ref, reconcile_request
+from freehold_controllers.snowflake.managed.context import provider_ref, reconcile_request
 from freehold_controllers.snowflake.managed.read_only import PlanMetrics
 
 DEEP_RESYNC_INTERVAL = timedelta(hours=6)
@@ -40,7 +41,7 @@ class ReconcileHistory:
         # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
         last_deep = self._last_deep_observation.setdefault(resource.key, time.monotonic() - offset * deep)
         due = last_deep + deep * (0.9 + offset / 5)
-        requested = reconcile_request(resource) != parse_status(resource).last_handled_reconcile_now
+        requested = reconcile_request(resource) != parse_status(SnowflakeStatus, resource).last_handled_reconcile_now
         return "shallow" if is_healthy(resource) and not requested and time.monotonic() < due else "deep"
 
     def non_converging_hash(self, key: Key) -> str | None:

@@ -82,11 +82,7 @@ class ClaimsEnv(ReconcilerEnv):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         super().__init__(CrashPoint(0, done=False))
-        for module in (
-            "freehold.catalog.resolve",
-            "freehold.claims.acquire",
-            "freehold_controllers.common.claim_index",
-        ):
+        for module in ("freehold.catalog.resolve", "tests.harness.fakes.reconciler"):
             monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
         self.kube.put(KINDS["Schema"].resource.path, "s", "n", spec={"name": "S", "databaseName": "D"})
         self.reconciler = self.new_reconciler()

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 from dataclasses import replace
-from datetime import timedelta
 from random import Random
 from types import SimpleNamespace
 from typing import Any
@@ -22,7 +21,6 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
-from freehold_controllers.common.claim_gc import collect_once
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
@@ -354,11 +352,9 @@ async def test_claim_acquired_during_garbage_collection_is_kept(seed: int) -> No
     env.snowflake.rows.clear()
     env.kube.remove(env.path, "x", "n")
     env.kube.advance(GRACE_PERIOD)
-    collector, reconciler = env.new_reconciler(), env.new_reconciler()
+    collector, reconciler = env.new_collector(), env.new_reconciler()
     env.sync_claim_index()
-    collector._deps.claim_index.on_change(None, next(env.stored_claims))
-    collection = collect_once(collector._deps, timedelta(0), min_check_interval=timedelta(0))
-    await asyncio.gather(collection, reconciler(other), return_exceptions=True)
+    await asyncio.gather(collector.collect_once(), reconciler(other), return_exceptions=True)
     with suppress(RetryableError):
         await reconciler(other)
     assert env.reason_of(other) == "Available"

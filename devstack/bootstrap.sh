@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes .venv on a bare machine: uv (from PyPI when absent), then exactly what requirements.lock pins, hashes checked,
-# then the workspace's own packages in place. Run by make whenever the lock or a pyproject.toml changes.
+# Creates .venv: installs uv from PyPI if needed, the packages in requirements.lock with hash checks, and the
+# workspace packages in editable mode. make runs this whenever the lock or a pyproject.toml changes.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -9,7 +9,7 @@ fail() { printf '%s\n' "bootstrap: $1" >&2; exit 1; }
 network='Check the connection to PyPI, then run this again. Behind a proxy, set HTTPS_PROXY and SSL_CERT_FILE; to use a
 mirror, set PIP_INDEX_URL and UV_DEFAULT_INDEX.'
 
-install_debian() { # PACKAGE...: by apt where that is possible, else say how
+install_debian() { # PACKAGE...: install with apt if possible, otherwise print instructions
     if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
         apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
     else
@@ -36,12 +36,12 @@ new_enough() { # UV
 }
 
 [ -n "${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-${HOME:-}}}" ] ||
-    fail "there is no home folder to keep builds in. Set FREEHOLD_CACHE to a folder, then run this again."
+    fail "there is no home folder for the cache. Set FREEHOLD_CACHE to a folder, then run this again."
 cache=${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/freehold}
 mkdir -p "$cache" 2>/dev/null && [ -w "$cache" ] ||
     fail "the cache folder $cache is not writable. Set FREEHOLD_CACHE to another folder, then run this again."
 [ -w . ] || fail "the clone $PWD is not writable. Run this in a clone of your own."
-# The user's own cache of packages, where there can be one.
+# Without a writable home folder, keep uv's cache in Freehold's cache folder.
 [ -w "${HOME:-/nonexistent}" ] || export UV_CACHE_DIR="${UV_CACHE_DIR:-$cache/uv-cache}"
 uv=$(command -v uv || true)
 if ! new_enough "$uv"; then

@@ -1,6 +1,6 @@
-// CoreDNS with no more plugins than a cluster's own names take.
+// CoreDNS with only the plugins that cluster DNS needs.
 //
-// go.mod asks for the same versions as ../kubernetes, so that most packages are compiled once for both.
+// go.mod requires the same versions as ../kubernetes, so that most packages are compiled once for both.
 package main
 
 import (

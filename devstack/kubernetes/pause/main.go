@@ -1,4 +1,4 @@
-// Command pause holds a pod's namespaces open until it is told to end, and reaps what is left to it.
+// Command pause holds a pod's namespaces open until it is terminated, and reaps orphaned processes.
 package main
 
 import (

@@ -24,7 +24,7 @@ from freehold_devstack.demo import account
 from freehold_devstack.snowflake.server.control_client import ControlApiError, ControlClient
 
 app = typer.Typer(
-    help="Real Kubernetes on this machine, and a Snowflake endpoint, for Freehold's demo and tests.",
+    help="Run Kubernetes and a Snowflake emulator locally, for Freehold's demo and tests.",
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
@@ -32,7 +32,7 @@ app = typer.Typer(
 
 NameOption = Annotated[
     str | None,
-    typer.Option("--name", envvar="DEVSTACK_NAME", help="Which instance; by default the only one that runs."),
+    typer.Option("--name", envvar="DEVSTACK_NAME", help="Instance name. Defaults to the only running instance."),
 ]
 
 PASS_THROUGH = {"allow_extra_args": True, "ignore_unknown_options": True, "help_option_names": []}
@@ -40,12 +40,12 @@ PASS_THROUGH = {"allow_extra_args": True, "ignore_unknown_options": True, "help_
 
 @app.command()
 def up(
-    tier: Annotated[Tier, typer.Option(help="How much of Kubernetes; `cluster` needs root.")] = Tier.CONTROL_PLANE,
-    nodes: Annotated[int, typer.Option(min=1, max=200, help="Nodes of the cluster tier.")] = 1,
+    tier: Annotated[Tier, typer.Option(help="Tier to start. `cluster` needs root.")] = Tier.CONTROL_PLANE,
+    nodes: Annotated[int, typer.Option(min=1, max=200, help="Number of nodes in the cluster tier.")] = 1,
     from_source: Annotated[
         bool, typer.Option("--from-source", help="Build the newest Kubernetes and cert-manager with Go.")
     ] = False,
-    name: Annotated[str, typer.Option(envvar="DEVSTACK_NAME", help="What to call it.")] = "devstack",
+    name: Annotated[str, typer.Option(envvar="DEVSTACK_NAME", help="Name of the new instance.")] = "devstack",
 ) -> None:
     """Start an instance and leave it running."""
     if tier is Tier.CLUSTER:
@@ -53,7 +53,7 @@ def up(
     else:
         ControlPlane(name, from_source=from_source, detached=True).start()
     console.print(
-        f"`{COMMAND} kubectl get namespaces` talks to it, `{COMMAND} down --name {name}` ends it.", soft_wrap=True
+        f"Try `{COMMAND} kubectl get namespaces`. Stop it with `{COMMAND} down --name {name}`.", soft_wrap=True
     )
 
 
@@ -61,7 +61,11 @@ def up(
 def down(
     name: Annotated[
         str | None,
-        typer.Option("--name", envvar="DEVSTACK_NAME", help="Which; by default all but those of runs in progress."),
+        typer.Option(
+            "--name",
+            envvar="DEVSTACK_NAME",
+            help="Instance to stop. Defaults to all, except those of a running test or demo.",
+        ),
     ] = None,
 ) -> None:
     """Stop instances, and clean up after killed runs."""
@@ -69,7 +73,7 @@ def down(
     if not stopped:
         console.print("Nothing is running." if name is None else f"{name}: not running")
     for result in stopped:
-        outcome = "leftovers of a run that was killed: removed" if result.killed else "ended"
+        outcome = "removed the leftovers of a killed run" if result.killed else "ended"
         console.print(f"{result.name}: {outcome}")
 
 
@@ -86,8 +90,8 @@ def status() -> None:
 
 @app.command()
 def logs(
-    component: Annotated[str, typer.Argument(help="Whose; without, the ones there are.")] = "",
-    follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on as it grows.")] = False,
+    component: Annotated[str, typer.Argument(help="Component name. Omit it to list the components.")] = "",
+    follow: Annotated[bool, typer.Option("--follow", "-f", help="Follow the log.")] = False,
     name: NameOption = None,
 ) -> None:
     """Print the log of a component, or of a program on a node, such as node1/kubelet."""
@@ -112,7 +116,7 @@ def shell(name: NameOption = None) -> None:
     for variable in ("ENV", "BASH_ENV", "PROMPT_COMMAND"):
         environment.pop(variable, None)
     if sys.stdin.isatty():
-        console.print(f"kubectl, helm, freehold and devstack now work on {instance.name}. Type `exit` to leave.")
+        console.print(f"kubectl, helm, freehold and devstack now use {instance.name}. Type `exit` to leave.")
     _exec(instance.command(*(("bash", "--norc") if shutil.which("bash") else ("sh",))), environment)
 
 
@@ -150,8 +154,8 @@ def snowflake(context: typer.Context) -> None:
 
 @app.command()
 def sql(
-    statement: Annotated[str, typer.Argument(help="One statement.")],
-    role: Annotated[str, typer.Option(help="Role that runs it.")] = "ACCOUNTADMIN",
+    statement: Annotated[str, typer.Argument(help="SQL statement to run.")],
+    role: Annotated[str, typer.Option(help="Role to run the statement as.")] = "ACCOUNTADMIN",
     name: NameOption = None,
 ) -> None:
     """Run a statement in the demo's Snowflake account, outside of Freehold, and print its rows as JSON."""
@@ -159,14 +163,14 @@ def sql(
         try:
             rows = emulator.sql(statement, role=role)
         except ControlApiError as error:
-            raise DevstackError("the emulator has refused the statement:", error.explanation(role)) from error
+            raise DevstackError("the statement failed:", error.explanation(role)) from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")
 
 
 @app.command()
 def statements(
-    reads: Annotated[bool, typer.Option("--reads", help="Also list the statements that only read.")] = False,
+    reads: Annotated[bool, typer.Option("--reads", help="Also list read-only statements.")] = False,
     name: NameOption = None,
 ) -> None:
     """List the statements that were sent to change the demo's Snowflake account, with their users."""
@@ -178,7 +182,9 @@ def statements(
 
 @app.command()
 def images(
-    repository: Annotated[Path, typer.Argument(help="The checkout.", exists=True, file_okay=False)] = Path(),
+    repository: Annotated[
+        Path, typer.Argument(help="Root folder of the repository.", exists=True, file_okay=False)
+    ] = Path(),
 ) -> None:
     """Build the project's images. Images whose inputs are unchanged are taken from the cache."""
     for image in container_images.project_images(repository.absolute()):
@@ -196,7 +202,7 @@ def _connect_emulator(name: str | None) -> Iterator[ControlClient]:
     instance = select_instance(name)
     ready = account.ready_file(instance.state.directory)
     if not ready.exists():
-        raise DevstackError(f"{instance.name} has no Snowflake account", "`KEEP=1 make demo` leaves one running")
+        raise DevstackError(f"{instance.name} has no Snowflake account", "start one with `KEEP=1 make demo`")
     with instance.enter_network():
         yield ControlClient.read(ready)
 

@@ -49,7 +49,7 @@ class LocalCA:
         if existing is not None:
             key = serialization.load_pem_private_key(existing.key, None)
             if not isinstance(key, ec.EllipticCurvePrivateKey):
-                raise TypeError(f"an authority's key is an EC key, not a {type(key).__name__}")
+                raise TypeError(f"the CA key must be an EC key, not {type(key).__name__}")
             self._key, self.pair = key, existing
             self._subject = x509.load_pem_x509_certificate(existing.certificate).subject
             return

@@ -42,5 +42,5 @@ def test_cgroup_v2_enables_available_controllers(unified: Path) -> None:
 
 def test_cgroup_v2_delegation_failure_suggests_remedy(unified: Path) -> None:
     (unified / "cgroup.subtree_control").mkdir()  # not writable, even for root
-    with pytest.raises(StartError, match=r"can't be given the controllers \+cpu.*\n.*--cgroupns=host"):
+    with pytest.raises(StartError, match=r"cannot enable the cgroup controllers \+cpu.*\n.*--cgroupns=host"):
         cgroups.create("node")

@@ -90,7 +90,7 @@ def test_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(conda, "STALL_SECONDS", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as unresponsive:
         monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{unresponsive.getsockname()[1]}/mirror")
-        with pytest.raises(DownloadError, match="no data has arrived"):
+        with pytest.raises(DownloadError, match="no data received"):
             TOOL.ensure()
 
 

@@ -53,5 +53,5 @@ def test_base_image_pull_failure_suggests_remedies(monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(images, "_run", unreachable)
     monkeypatch.setattr(prerequisites, "overlays", lambda _folder: False)  # the real check mounts an overlay
     monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path))
-    with pytest.raises(BuildError, match=r"could not be pulled.*\n.*no such host(?s:.*)registry can be reached"):
+    with pytest.raises(BuildError, match=r"cannot pull.*\n.*no such host(?s:.*)registry is reachable"):
         images._ensure_in_storage("registry.invalid/python:3", images.Recipe((), "python3"))

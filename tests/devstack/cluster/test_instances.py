@@ -46,7 +46,7 @@ def test_down_stops_named_instance_and_removes_dead_ones(
     demo, mine, dead = start("demo"), start("mine"), start("dead")
     dead.kill()
     cli.down("demo")
-    assert capsys.readouterr().err == "dead: leftovers of a run that was killed: removed\ndemo: ended\n"
+    assert capsys.readouterr().err == "dead: removed the leftovers of a killed run\ndemo: ended\n"
     assert (demo.alive, mine.alive) == (False, True)
     assert [left.name for left in instance.list_instances()] == ["mine"]
 

@@ -29,7 +29,9 @@ def test_used_ports_are_skipped_and_full_range_suggests_remedy(monkeypatch: pyte
         port = taken.getsockname()[1]
         monkeypatch.setattr(ports, "MIN_RANGE_SIZE", 1)
         monkeypatch.setenv("DEVSTACK_PORTS", f"{port}-{port}")
-        with pytest.raises(StartError, match=f"from {port} to {port}, .* in use\nstop the programs .* DEVSTACK_PORTS"):
+        with pytest.raises(
+            StartError, match=f"in {port}-{port}, but only 0 are free\nstop the programs .* DEVSTACK_PORTS"
+        ):
             free_ports(1)
 
 

@@ -53,7 +53,7 @@ def test_cluster_tier_without_root_suggests_alternatives() -> None:
 @pytest.mark.usefixtures("root_user")
 def test_cluster_tier_without_mount_permission_suggests_privileged_container(bin_dir: Path) -> None:
     fake_program(bin_dir, "unshare", "unshare: unshare failed: Operation not permitted", code=1)
-    with pytest.raises(MissingPrerequisiteError, match=r"root may not .*Operation not permitted\n.*--privileged"):
+    with pytest.raises(MissingPrerequisiteError, match=r"root cannot .*Operation not permitted\n.*--privileged"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
@@ -105,7 +105,7 @@ def test_existing_service_policy_is_kept(monkeypatch: pytest.MonkeyPatch, bin_di
 
 @pytest.mark.usefixtures("non_root_user", "bin_dir")
 def test_missing_go_error_names_required_version() -> None:
-    with pytest.raises(MissingPrerequisiteError, match=r"Go is missing; Go 1\.26\.0 .*\ninstall Go 1\.26\.0 or newer"):
+    with pytest.raises(MissingPrerequisiteError, match=r"not installed; .* Go 1\.26\.0\ninstall Go 1\.26\.0 or later"):
         prerequisites.ensure_go("1.26.0")
 
 
@@ -117,7 +117,9 @@ def test_go_too_old_to_download_toolchains_is_rejected(bin_dir: Path) -> None:
 
 def test_old_go_with_local_toolchain_is_rejected(bin_dir: Path) -> None:
     fake_program(bin_dir, "go", "go1.24.4\nlocal")
-    with pytest.raises(MissingPrerequisiteError, match=r"is go1\.24\.4, and GOTOOLCHAIN=local has it fetch no other\n"):
+    with pytest.raises(
+        MissingPrerequisiteError, match=r"is go1\.24\.4, and GOTOOLCHAIN=local disables toolchain downloads\n"
+    ):
         prerequisites.ensure_go("1.26.0")
 
 
@@ -141,7 +143,7 @@ def test_go_is_installed_from_apt_after_update_if_new_enough(monkeypatch: pytest
     )
     assert prerequisites.ensure_go("1.26.0") == str(installed)
     installed.unlink()
-    with pytest.raises(MissingPrerequisiteError, match="Go is missing"):
+    with pytest.raises(MissingPrerequisiteError, match="Go is not installed"):
         prerequisites.ensure_go("1.27.0")
 
 
@@ -181,5 +183,5 @@ def test_cache_key_changes_with_every_input(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", ["Upper", "a/b", "..", "x" * 41, "-a"])
 def test_invalid_instance_name_is_rejected(name: str) -> None:
-    with pytest.raises(DevstackError, match="is no name for a devstack"):
+    with pytest.raises(DevstackError, match="invalid devstack name"):
         Instance(name)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from freehold_devstack.cluster.process_node import PROGRAMS, UnsupportedPodError, local_command
+from freehold_devstack.cluster.process_node import PROGRAMS, UnsupportedPodError, check_supported, local_command
 
 
 def pod(volume: dict[str, Any] | None = None, **fields: object) -> dict[str, Any]:
@@ -46,4 +46,4 @@ def test_only_ports_paths_and_variables_are_replaced() -> None:
 )
 def test_pod_that_needs_container_is_rejected(manifest: dict[str, Any], reason: str) -> None:
     with pytest.raises(UnsupportedPodError, match=reason):
-        local_command(manifest, Path("/volumes"), {})
+        check_supported(manifest)

@@ -57,7 +57,7 @@ class SqlCase:
         """The case's account, in which role R can create databases and warehouses, and a peer account."""
         main = SeedAccount(
             users={"U": SeedUser(password=PASSWORD, default_role="R", roles=["R", "R2"])},
-            roles={"R": SeedRole(granted_to=["SYSADMIN"]), "R2": SeedRole(), "STRANGER": SeedRole()},
+            roles={"R": SeedRole(granted_to=["SYSADMIN"]), "R2": SeedRole(), "SUPPLIER": SeedRole()},
             statements=["GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE R"],
             peers=["FREEHOLD.DR"],
             listings={"GZ1": "FREEHOLD.DR.S"},

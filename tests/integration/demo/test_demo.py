@@ -183,7 +183,7 @@ def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: Running
 def test_second_kept_demo_is_rejected_and_first_keeps_running(demo: RunningDemo) -> None:
     result = make("demo", KEEP="1")
     assert result.returncode != 0
-    assert "is running already\nstop it with" in result.stdout
+    assert "is already running\nstop it with" in result.stdout
     assert demo.stage.cluster.ready
 
 
@@ -199,7 +199,7 @@ def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: RunningDemo, isol
 @pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"DEVSTACK_PORTS": "many"}, "DEVSTACK_PORTS=many is not a range of ports\nwrite it as in"),
+        ({"DEVSTACK_PORTS": "many"}, "DEVSTACK_PORTS=many is not a range of ports\nuse the format"),
         ({"DEVSTACK_PORTS": "20000-20001"}, "DEVSTACK_PORTS=20000-20001 has too few ports\nchoose a range"),
     ],
 )

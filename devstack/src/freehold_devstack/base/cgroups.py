@@ -62,8 +62,8 @@ def _delegate_controllers() -> None:
         (HIERARCHIES / "cgroup.subtree_control").write_text(enabled)
     except OSError as error:
         raise StartError(
-            f"control groups can't be given the controllers {enabled}: {error}",
-            "in a container, start that with --cgroupns=host, or move its processes into a group of their own first",
+            f"cannot enable the cgroup controllers {enabled}: {error}",
+            "in a container, use --cgroupns=host, or first move the container's processes into a child cgroup",
         ) from error
 
 

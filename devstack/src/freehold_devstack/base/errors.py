@@ -40,7 +40,7 @@ class NotRunningError(DevstackError):
     def __init__(self, name: str) -> None:
         super().__init__(
             f"no devstack named {name!r} is running",
-            f"`KEEP=1 make demo` or `{COMMAND} up` starts one; `{COMMAND} status` lists them",
+            f"start one with `KEEP=1 make demo` or `{COMMAND} up`; list instances with `{COMMAND} status`",
         )
 
 
@@ -49,7 +49,7 @@ class AlreadyRunningError(DevstackError):
 
     def __init__(self, name: str) -> None:
         super().__init__(
-            f"a devstack named {name!r} is running already",
+            f"a devstack named {name!r} is already running",
             f"stop it with `{COMMAND} down --name {name}`, then run this again",
         )
 

@@ -47,7 +47,7 @@ def free_ports(count: int) -> list[int]:
     if len(reserved) < count:
         release(reserved)
         raise StartError(
-            f"{count} free ports are needed from {ports[0]} to {ports[-1]}, and all but {len(reserved)} are in use",
+            f"{count} free ports are needed in {ports[0]}-{ports[-1]}, but only {len(reserved)} are free",
             f"stop the programs that use them, or set {VARIABLE} to another range",
         )
     return reserved
@@ -66,7 +66,7 @@ def _port_range() -> range:
     text = os.environ.get(VARIABLE) or DEFAULT_RANGE
     bounds = re.fullmatch(r"(\d+)-(\d+)", text)
     if bounds is None or not 0 < int(bounds[1]) <= int(bounds[2]) < 2**16:
-        raise StartError(f"{VARIABLE}={text} is not a range of ports", f"write it as in {VARIABLE}={DEFAULT_RANGE}")
+        raise StartError(f"{VARIABLE}={text} is not a range of ports", f"use the format {VARIABLE}={DEFAULT_RANGE}")
     ports = range(int(bounds[1]), int(bounds[2]) + 1)
     if len(ports) < MIN_RANGE_SIZE:
         raise StartError(f"{VARIABLE}={text} has too few ports", f"choose a range of at least {MIN_RANGE_SIZE}")

@@ -88,7 +88,7 @@ def _check_permissions() -> None:
     )
     if sys.platform != "linux" or os.geteuid() != 0:
         raise MissingPrerequisiteError(
-            "this starts real Kubernetes nodes, with network namespaces, mounts and cgroups: it needs root on Linux",
+            "the cluster tier needs root on Linux to create network namespaces, mounts and cgroups",
             f'install Go, and run `sudo env "PATH=$PATH" make TARGET`; {alternatives}',
         )
     if not _is_installed("unshare"):
@@ -96,7 +96,7 @@ def _check_permissions() -> None:
     result = _try_mount("-t", "tmpfs", "tmpfs", "/run")
     if result.returncode or not os.access(cgroups.HIERARCHIES, os.W_OK):
         raise MissingPrerequisiteError(
-            "root may not make network namespaces, mounts and cgroups here, as the cluster tier does: "
+            "root cannot create the network namespaces, mounts and cgroups of the cluster tier: "
             f"{result.stderr.strip() or f'{cgroups.HIERARCHIES} is read-only'}",
             f"if this is a container, start it with --privileged; {alternatives}",
         )
@@ -138,7 +138,7 @@ def install(packages: list[str]) -> None:
         result = _apt("apt-get", "install", "--yes", "--no-install-recommends", *packages)
     if result.returncode:
         raise MissingPrerequisiteError(
-            f"`{command}` failed:\n{result.stderr.strip()}", "repair apt, then run this again"
+            f"`{command}` failed:\n{result.stderr.strip()}", "fix the apt error, then run this again"
         )
 
 
@@ -179,23 +179,18 @@ def ensure_go(needed: str) -> str:
     Raises:
         MissingPrerequisiteError: Go is missing, or is too old and cannot download a newer toolchain.
     """
-    remedy = (
-        f"install Go {needed} or newer and put it on PATH; or one from 1.21 on, and set GOTOOLCHAIN=auto, by which it "
-        f"fetches Go {needed} from the proxy that `go env GOPROXY` names"
-    )
+    remedy = f"install Go {needed} or later and put it on PATH; with Go 1.21 or later, you can instead set GOTOOLCHAIN=auto to download Go {needed} from `go env GOPROXY`"
     path = shutil.which("go", path=SYSTEM_PATH)
     if path is None and os.geteuid() == 0:
         if _is_go_sufficient(_apt_candidate("golang-go"), needed, os.environ.get("GOTOOLCHAIN", "local")):
             install(["golang-go"])
         path = shutil.which("go", path=SYSTEM_PATH)
     if path is None:
-        raise MissingPrerequisiteError(f"Go is missing; Go {needed} builds what runs here, once", remedy)
+        raise MissingPrerequisiteError(f"Go is not installed; the build needs Go {needed}", remedy)
     version, toolchain = _go_env(path, "GOVERSION", "GOTOOLCHAIN")
     if not _is_go_sufficient(version, needed, toolchain):
-        forbidden = f", and GOTOOLCHAIN={toolchain} has it fetch no other" if toolchain else ""
-        raise MissingPrerequisiteError(
-            f"Go {needed} builds what the devstack runs; {path} is {version}{forbidden}", remedy
-        )
+        forbidden = f", and GOTOOLCHAIN={toolchain} disables toolchain downloads" if toolchain else ""
+        raise MissingPrerequisiteError(f"the build needs Go {needed}, but {path} is {version}{forbidden}", remedy)
     return path
 
 

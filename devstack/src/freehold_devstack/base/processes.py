@@ -55,11 +55,11 @@ class ProcessId:
             with suppress(psutil.NoSuchProcess):
                 process.send_signal(signum)
 
-    def wait(self, seconds: float) -> bool:
-        """Wait for the process to exit, and return whether it did in time."""
+    def wait(self, seconds: float, *, interval: float = 0.01) -> bool:
+        """Poll every `interval` seconds until the process exits, and return whether it did in time."""
         deadline = time.monotonic() + seconds
         while (alive := self.alive) and time.monotonic() < deadline:
-            time.sleep(0.01)
+            time.sleep(interval)
         return not alive
 
     def kill(self) -> None:
@@ -110,7 +110,7 @@ def wait_until(
         if condition():
             return
         if checked_at > deadline:
-            raise StartError(f"waited {seconds:.0f} s in vain for {description}", remedy())
+            raise StartError(f"timed out after {seconds:.0f} s waiting for {description}", remedy())
         # Back off as the wait or the check gets longer, so that polling does not starve the awaited work.
         back_off = min(0.05 + (checked_at - started) / 10, 0.25)
         time.sleep(min(max(time.monotonic() - checked_at, back_off), 0.5))

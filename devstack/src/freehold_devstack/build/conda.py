@@ -195,7 +195,7 @@ async def _install(records: list[rattler.RepoDataRecord], prefix: Path, show: Ca
         if current != last:
             last, changed_at = current, time.monotonic()
         elif time.monotonic() - changed_at > STALL_SECONDS:
-            raise TimeoutError(f"no data has arrived for {STALL_SECONDS:.0f} s")
+            raise TimeoutError(f"no data received for {STALL_SECONDS:.0f} s")
     installing.result()
 
 

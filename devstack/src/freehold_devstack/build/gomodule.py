@@ -157,5 +157,5 @@ def required_version(folder: Path, module: str) -> str:
 def _build_error(command: tuple[str, ...], output: str) -> BuildError:
     return BuildError(
         f"`{' '.join(command)}` failed:\n{output.strip()}",
-        "modules come from the proxy that `go env GOPROXY` names: see that it can be reached, then run this again",
+        "check that the module proxy in `go env GOPROXY` is reachable, then run this again",
     )

@@ -119,7 +119,9 @@ class ApiClient:
                 if "/" not in each["name"]:
                     self._collections[api_version, each["kind"]] = each["name"], each["namespaced"]
         if (api_version, kind) not in self._collections:
-            raise ApiError(f"GET {group}", HTTPStatus.NOT_FOUND, f"no kind {kind} in {api_version}: install its CRD")
+            raise ApiError(
+                f"GET {group}", HTTPStatus.NOT_FOUND, f"kind {kind} not found in {api_version}: install its CRD"
+            )
         plural, namespaced = self._collections[api_version, kind]
         return "/".join(filter(None, (group, f"namespaces/{namespace}" if namespaced else "", plural, name)))
 

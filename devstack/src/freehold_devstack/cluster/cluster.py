@@ -65,7 +65,7 @@ class Cluster(ControlPlane):
         """
         process = self.state.process(f"node{index}")
         if process is None:
-            raise DevstackError(f"node{index} of {self.name} doesn't run", "name another node, or start it")
+            raise DevstackError(f"node{index} of {self.name} is not running", "choose another node, or start this one")
 
         def nft(rules: str) -> None:
             command = ("nsenter", f"--net=/proc/{process.pid}/ns/net", "--", "nft", "--file", "-")

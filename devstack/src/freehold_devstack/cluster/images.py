@@ -213,7 +213,7 @@ def _base_image(dockerfile: str) -> str:
     """Return the base image of all stages: a local one on Debian, otherwise the Dockerfile's default."""
     match = re.search(r"^ARG BASE=(\S+)$", dockerfile, re.MULTILINE)
     if match is None:
-        raise BuildError("the Dockerfile has no `ARG BASE=IMAGE`", "name there the image that all stages begin with")
+        raise BuildError("the Dockerfile has no `ARG BASE=IMAGE`", "add it with the base image of all stages")
     local_base = f"{BASE_REPOSITORY}:{cache.key(BASE_RELEASE, *BASE_PACKAGES, IMAGE_PATH)}"
     return match[1] if _debian_sources() is None else local_base
 
@@ -232,9 +232,9 @@ def _pull(base: str) -> None:
         _buildah("pull", base)
     except BuildError as error:
         raise BuildError(
-            f"{base} could not be pulled, and is made here only on Debian, of the packages that apt knows:\n{error}",
-            f"see that its registry can be reached; or save it elsewhere and load it here: {' '.join(_buildah_command())} "
-            f"pull docker-archive:FILE",
+            f"cannot pull {base}, and a local replacement can be built only on Debian:\n{error}",
+            "check that the registry is reachable, or save the image on another machine and load it with: "
+            f"{' '.join(_buildah_command())} pull docker-archive:FILE",
         ) from error
 
 
@@ -310,7 +310,5 @@ def _run(*command: str) -> str:
     )
     if result.returncode:
         output = "\n".join((result.stdout + result.stderr).strip().splitlines()[-40:])
-        raise BuildError(
-            f"`{' '.join(command)}` failed:\n{output}", "repair what it complains about, then run this again"
-        )
+        raise BuildError(f"`{' '.join(command)}` failed:\n{output}", "fix the error above, then run this again")
     return result.stdout

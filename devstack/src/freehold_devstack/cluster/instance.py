@@ -44,7 +44,9 @@ class Instance:
     def __init__(self, name: str | None = None) -> None:
         self.name = name or f"devstack-{secrets.token_hex(3)}"
         if not re.fullmatch(r"[a-z0-9][a-z0-9-]{0,39}", self.name):
-            raise DevstackError(f"{self.name!r} is no name for a devstack", "use up to 40 of a-z, 0-9 and hyphen")
+            raise DevstackError(
+                f"invalid devstack name {self.name!r}", "use up to 40 lowercase letters, digits and hyphens"
+            )
         self.state = InstanceState(self.name)
 
     @property
@@ -304,7 +306,7 @@ def select_instance(name: str | None) -> Instance:
         raise NotRunningError(name or "any")
     if len(running) > 1:
         names = ", ".join(instance.name for instance in running)
-        raise DevstackError(f"several devstacks are running: {names}", "choose one by --name or DEVSTACK_NAME")
+        raise DevstackError(f"several devstacks are running: {names}", "select one with --name or DEVSTACK_NAME")
     return running[0]
 
 

@@ -83,7 +83,7 @@ class ControlPlaneLayout:
         return self.directory / f"{user}.kubeconfig"
 
     def etcd(self) -> tuple[str, ...]:
-        """Return the command for etcd, on loopback with client certificates. The data is disposable, so fsync is off."""
+        """Return the command for etcd, on loopback with client certificates. Data is disposable, so fsync is off."""
         client, peer = (f"https://{LOOPBACK}:{port}" for port in (self.ports.etcd, self.ports.etcd_peer))
         flags = {
             "data-dir": self.directory / "etcd",
@@ -165,7 +165,7 @@ class ControlPlaneLayout:
         return self._command("kube-scheduler", self._client_flags("kube-scheduler"))
 
     def cert_manager(self) -> tuple[str, ...]:
-        """Return the command for cert-manager's controllers, CA injector and webhook in one process (certmanager.go)."""
+        """Return the command for cert-manager's controllers, CA injector and webhook (see certmanager.go)."""
         flags = {
             "kubeconfig": self.kubeconfig("admin"),
             "webhook-port": self.ports.cert_manager_webhook,

@@ -179,7 +179,7 @@ def run(node: NodeConfig) -> None:
     pids = [program.pid for program in programs]
     while (exited_pid := os.wait()[0]) not in pids:
         pass
-    sys.exit(f"{programs[pids.index(exited_pid)].args!r} has ended")
+    sys.exit(f"{programs[pids.index(exited_pid)].args!r} exited")
 
 
 def mount_private(node: NodeConfig) -> None:

@@ -58,18 +58,14 @@ class UnsupportedPodError(Exception):
     """The pod needs a container runtime. The message gives the reason."""
 
 
-def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tuple[list[str], dict[str, str]]:
-    """Return the command line and environment variables that run a pod's container on this machine.
-
-    Args:
-        folder: Holds one folder per volume, named after it.
-        ports: The local port for each container port.
+def check_supported(pod: Manifest) -> None:
+    """Check that a pod can run as a local process.
 
     Raises:
         UnsupportedPodError: The pod is in another namespace, does not run Freehold, or needs a container.
     """
     container, *others = pod["spec"]["containers"]
-    program, *arguments = container.get("command", [""]) + container.get("args", [])
+    program, *_ = _command(container)
     # A pod's arguments and variables can run any code on this machine, so tenants' pods are rejected.
     if pod["metadata"]["namespace"] != RELEASE_NAMESPACE:
         raise UnsupportedPodError(f"the pod is not in the namespace {RELEASE_NAMESPACE}")
@@ -80,6 +76,23 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
     for volume in pod["spec"].get("volumes", ()):
         if "emptyDir" not in volume and not volume["name"].startswith("kube-api-access-"):
             raise UnsupportedPodError(f"the volume {volume['name']} is not an emptyDir")
+    for variable in container.get("env", ()):
+        _env_value(variable, pod)
+
+
+def _command(container: Manifest) -> list[str]:
+    return [*container.get("command", [""]), *container.get("args", [])]
+
+
+def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tuple[list[str], dict[str, str]]:
+    """Return the command line and environment variables that run a supported pod on this machine.
+
+    Args:
+        folder: Holds one folder per volume, named after it.
+        ports: The local port for each container port.
+    """
+    [container] = pod["spec"]["containers"]
+    program, *arguments = _command(container)
     mounts = {each["mountPath"]: folder / each["name"] for each in container.get("volumeMounts", ())}
 
     def local_path(value: str) -> str:
@@ -141,7 +154,7 @@ class PodProcess:
                 self._start()
             except UnsupportedPodError as error:
                 remedy = "`make demo-cluster` starts a cluster with containers"
-                self._back_off("CreateContainerError", f"this node runs processes, and {error}; {remedy}")
+                self._back_off("CreateContainerError", f"this node runs pods as local processes, and {error}; {remedy}")
             except (StartError, OSError, ValueError) as error:
                 self._back_off("CreateContainerError", "; ".join(str(error).splitlines()))
         if self._process and time.monotonic() >= self._probe_at:
@@ -166,8 +179,7 @@ class PodProcess:
         shutil.rmtree(self._folder, ignore_errors=True)
 
     def _start(self) -> None:
-        # Validate first, so that a rejected pod reserves no ports.
-        local_command(self._pod, self._folder, {})
+        check_supported(self._pod)  # first, so that a rejected pod reserves no ports
         declared = {each["containerPort"] for each in self._container.get("ports", ())}
         self.ports = self.ports or dict(zip(declared, free_ports(len(declared)), strict=True))
         command, variables = local_command(self._pod, self._folder / "volumes", self.ports)

@@ -97,7 +97,7 @@ def _strip_registry(reference: str) -> str:
 def _read_member(tar: tarfile.TarFile, name: str) -> bytes:
     file = tar.extractfile(name)
     if file is None:
-        raise tarfile.ReadError(f"{name} is no file")
+        raise tarfile.ReadError(f"{name} is not a file")
     return file.read()
 
 

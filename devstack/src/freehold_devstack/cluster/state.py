@@ -105,7 +105,7 @@ class InstanceState:
         path = self.directory / "components" / f"{name}.json"
         fields = _read(path)
         if fields is None:
-            raise DevstackError(f"{self.name} has no {name}", f"it has: {', '.join(self._names())}")
+            raise DevstackError(f"{self.name} has no {name}", f"choose one of: {', '.join(self._names())}")
         return Component(**fields | {"command": tuple(fields["command"])})
 
     def save_component(self, component: Component) -> None:

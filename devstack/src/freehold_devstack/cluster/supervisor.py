@@ -7,6 +7,7 @@ the API server's port from the machine's loopback address.
 
 import ctypes
 import json
+import math
 import os
 import re
 import signal
@@ -15,7 +16,6 @@ import ssl
 import subprocess
 import sys
 import threading
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
@@ -304,10 +304,10 @@ def exit_error(component: str, code: int, log: Path) -> StartError:
     """Return the error for a component that exited during startup."""
     if port_conflict := re.search(r":(\d+): bind: address already in use", tail(log)):
         return StartError(
-            f"{component} cannot listen on port {port_conflict[1]}: another program has taken it",
+            f"{component} cannot listen on port {port_conflict[1]}: the port is in use",
             f"run this again to use other ports, or set {PORTS_VARIABLE} to a free range such as 33000-33999",
         )
-    return StartError(f"{component} has ended with exit code {code}", f"its log ({log}) ends with:\n{tail(log)}")
+    return StartError(f"{component} exited with code {code}", f"its log ({log}) ends with:\n{tail(log)}")
 
 
 def create_hub() -> None:
@@ -342,8 +342,7 @@ def exit_with_owner(owner: int) -> None:
         sys.exit(0)
 
     def watch() -> None:
-        while process.alive:
-            time.sleep(0.5)
+        process.wait(math.inf, interval=0.5)
         os.kill(os.getpid(), signal.SIGTERM)
 
     threading.Thread(target=watch, daemon=True).start()

@@ -64,7 +64,7 @@ class ReceivedStatement:
         return words[0] in WRITE_KEYWORDS and words[:2] != ["ALTER", "SESSION"]
 
     def __str__(self) -> str:
-        return self.text if self.outcome == "ok" else f"{self.text} -- refused: {self.outcome}"
+        return self.text if self.outcome == "ok" else f"{self.text} -- failed: {self.outcome}"
 
 
 def received_statements(emulator: ControlClient) -> list[ReceivedStatement]:

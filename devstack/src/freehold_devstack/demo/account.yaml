@@ -11,7 +11,7 @@ accounts:
         rsa_public_key: ${PUBLIC_KEY}
     statements:
       - GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE, RESOLVE ALL ON ACCOUNT TO ROLE FREEHOLD
-      - CREATE DATABASE LEGACY COMMENT = 'Made by hand, long ago'
+      - CREATE DATABASE LEGACY COMMENT = 'Created manually'
   # Offers the share that docs/scenarios/analytics-platform reads.
   - organization: ACME
     name: PARTNER

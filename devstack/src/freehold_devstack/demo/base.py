@@ -51,7 +51,7 @@ class ExpectationError(DevstackError):
     """A demo step did not have the expected result."""
 
     def __init__(self, expectation: str) -> None:
-        super().__init__(f"expected: {expectation}", "what came instead is printed above")
+        super().__init__(f"expected: {expectation}", "see the output above")
 
 
 @dataclass(frozen=True)

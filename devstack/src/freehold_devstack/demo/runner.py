@@ -50,7 +50,7 @@ def run_demo(
         sys.exit(130)
     if keep:
         screen.explain(f"The demo keeps running until `make demo-down`. Its manifests are in {demo.folder}.")
-        screen.explain("Open a shell in which kubectl, helm and freehold work on it:\n")
+        screen.explain("Open a shell in which kubectl, helm and freehold use the demo:\n")
         screen.console.print(_shell_command(), markup=False, style="bold cyan")
 
 

@@ -53,7 +53,7 @@ def declare(demo: AnyDemo) -> None:
     demo.run("kubectl apply -f providerconfig.yaml")
     demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready --timeout=60s")
     demo.run(f"kubectl get providerconfigs --namespace {SYSTEM_NAMESPACE}")
-    demo.screen.explain("Team A declares what it needs:")
+    demo.screen.explain("Team A declares its resources:")
     demo.run("kubectl create namespace team-a")
     demo.run("kubectl apply -f team-a.yaml")
     demo.run(f"kubectl wait {RESOURCES} --namespace team-a --for=condition=Ready --timeout=60s")
@@ -93,9 +93,9 @@ def keep_unmanaged_database(demo: AnyDemo) -> None:
     demo.run(f"kubectl wait database/legacy --namespace team-b {already_exists} --timeout=60s")
     demo.run("kubectl get database/legacy --namespace team-b")
     demo.run("kubectl events --namespace team-b --for database/legacy")
-    demo.screen.explain("Snowflake refused the CREATE, and Freehold changed nothing:")
+    demo.screen.explain("Snowflake rejected the CREATE, and Freehold changed nothing:")
     changes = _show_changes(demo, before)
-    demo.expect(changes == ['CREATE DATABASE "LEGACY"'], "nothing but a plain CREATE to have been tried")
+    demo.expect(changes == ['CREATE DATABASE "LEGACY"'], "only a plain CREATE to have been sent")
 
 
 def correct_drift(demo: AnyDemo) -> None:
@@ -108,10 +108,10 @@ def correct_drift(demo: AnyDemo) -> None:
     demo.wait_for(
         lambda: any(each.user == USER and each.is_write for each in demo.account.statements(before)),
         30,
-        "Freehold to change it back",
+        "Freehold to correct the drift",
     )
     changes = _show_changes(demo, before)
-    demo.expect(changes == ['ALTER WAREHOUSE "LOADING" SET AUTO_SUSPEND = 60'], "what differs to be set, no more")
+    demo.expect(changes == ['ALTER WAREHOUSE "LOADING" SET AUTO_SUSPEND = 60'], "only the drifted property to be set")
     demo.run("kubectl events --namespace team-a --for warehouse/loading")
 
 
@@ -122,9 +122,9 @@ def scale(demo: AnyDemo) -> None:
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE} --selector {SCHEMA_PODS}")
     pods = demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}", f"--selector={SCHEMA_PODS}")["items"]
     demo.expect(len(pods) == 3 and all(_is_ready(pod) for pod in pods), "three pods ready")
-    demo.screen.explain(f"All replicas are active. They share {SHARDS} partitions:")
+    demo.screen.explain(f"All replicas are active. They share {SHARDS} shards:")
     _wait_for_rebalance(demo, 3)
-    demo.screen.explain("When one replica stops, the others take over its partitions:")
+    demo.screen.explain("When one replica stops, the others take over its shards:")
     demo.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --replicas=2")
     _wait_for_rebalance(demo, 2)
 
@@ -188,7 +188,7 @@ def _wait_for_rebalance(demo: AnyDemo, pods: int) -> None:
         shares = {replica.partition("_")[0]: len(shards) for replica, shards in replicas.items()}
         return len(shares) == pods and sum(shares.values()) == SHARDS and min(shares.values()) == SHARDS // pods
 
-    demo.wait_for(is_balanced, 60, f"{pods} pods to divide the partitions")
+    demo.wait_for(is_balanced, 60, f"{pods} pods to divide the shards")
     for pod, share in shares.items():
         demo.screen.output(f"{pod} holds {share}")
 

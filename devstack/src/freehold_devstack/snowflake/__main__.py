@@ -30,8 +30,7 @@ def serve(
     seed: Annotated[
         Path | None,
         _file_option(
-            "YAML or JSON file with accounts, users, roles and statements to start with; "
-            "by default the account FREEHOLD-DEVSTACK without users."
+            "YAML or JSON file with the initial accounts, users, roles and statements. Defaults to the account FREEHOLD-DEVSTACK without users."
         ),
     ] = None,
     host: Annotated[str, typer.Option(help="Address to listen on.")] = "127.0.0.1",
@@ -39,32 +38,36 @@ def serve(
     state: Annotated[
         Path | None,
         typer.Option(
-            help="File that keeps catalog and journal over restarts; it wins over the users, roles and statements "
-            "of the seed, which still says what accounts there are."
+            help="File that persists the catalog and journal across restarts. "
+            "It overrides the users, roles and statements of the seed. The seed still defines the accounts."
         ),
     ] = None,
     tls_dir: Annotated[
-        Path, typer.Option(help="Folder of the test CA, made if it isn't there, and the certificate it issues.")
+        Path, typer.Option(help="Folder for the test CA and the server certificate. Created if missing.")
     ] = Path("tls"),
     san: Annotated[
-        list[str] | None, typer.Option(help="Further host name or address of the certificate; repeatable.")
+        list[str] | None, typer.Option(help="Additional host name or address for the certificate. Repeatable.")
     ] = None,
-    cert: Annotated[Path | None, _file_option("Certificate to use instead, with --key and --ca.")] = None,
-    key: Annotated[Path | None, _file_option("Its private key.")] = None,
-    ca: Annotated[Path | None, _file_option("The CA that clients have to trust for it.")] = None,
+    cert: Annotated[
+        Path | None, _file_option("Server certificate to use instead of a generated one. Requires --key and --ca.")
+    ] = None,
+    key: Annotated[Path | None, _file_option("Private key for --cert.")] = None,
+    ca: Annotated[Path | None, _file_option("CA certificate that issued --cert.")] = None,
     control_token_file: Annotated[
         Path | None,
-        _file_option("File with the token that guards the admin side; by default a random one, told by --ready-file."),
+        _file_option("File with the token for the control API. Defaults to a random token, written to --ready-file."),
     ] = None,
     ready_file: Annotated[
         Path | None,
-        typer.Option(help="JSON file written once it serves: host, port, CA, the admin side's token, process number."),
+        typer.Option(
+            help="JSON file to write when the emulator is ready, with the host, port, CA, control token and PID."
+        ),
     ] = None,
 ) -> None:
     """Run only the Snowflake emulator, until interrupted."""
     tls_files = [path for path in (cert, key, ca) if path is not None]
     if tls_files and len(tls_files) < 3:
-        raise typer.BadParameter("--cert, --key and --ca go together")
+        raise typer.BadParameter("--cert, --key and --ca must be used together")
     with _as_usage_error("--seed"):
         loaded_seed = Seed() if seed is None else Seed.load(seed)
     if cert and key and ca:
@@ -103,7 +106,7 @@ async def _serve(emulator: SnowflakeEmulator, accounts: str, ready_file: Path | 
         if ready_file is not None:
             _write_ready_file(emulator, ready_file)
         address = f"{emulator.host}:{emulator.port}"
-        typer.echo(f"Snowflake endpoint ready on {address} for {accounts}, CA {emulator.certificate.ca}")
+        typer.echo(f"Snowflake emulator ready on {address} for {accounts}, CA {emulator.certificate.ca}")
         await stopped.wait()
 
 

@@ -199,7 +199,10 @@ def _condition(resource: Mapping[str, Any], name: str) -> Mapping[str, Any]:
 
 
 @app.command()
-def serve(provider_config: Manifest, ready_port: Annotated[int, typer.Option(help="Opened once it is Ready.")]) -> None:
+def serve(
+    provider_config: Manifest,
+    ready_port: Annotated[int, typer.Option(help="Port that is opened once the ProviderConfig is Ready.")],
+) -> None:
     """Serve the account, and create the ProviderConfig for it."""
     typer.echo("This is a Snowflake emulator. It is not for production, and its account is deleted with the pod.")
     with suppress(asyncio.CancelledError):
@@ -240,8 +243,8 @@ def uninstall(provider_config: Manifest) -> None:
 
 @app.command()
 def sql(
-    statement: Annotated[str, typer.Argument(help="One statement.")],
-    role: Annotated[str, typer.Option(help="Role to run it as.")] = "ACCOUNTADMIN",
+    statement: Annotated[str, typer.Argument(help="SQL statement to run.")],
+    role: Annotated[str, typer.Option(help="Role to run the statement as.")] = "ACCOUNTADMIN",
 ) -> None:
     """Run a statement in the account, and print its rows as JSON."""
     try:

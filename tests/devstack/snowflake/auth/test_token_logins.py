@@ -103,9 +103,9 @@ async def test_pat_logs_in_as_its_user(emulator: SnowflakeEmulator, connect: Con
     ("secret", "user", "cause"),
     [
         ("garbage", "ROBOT", "no user has this token"),
-        ("pat-old", "ROBOT", "it has expired"),
-        ("pat-off", "ROBOT", "it is disabled"),
-        ("pat-good", "CHOOSY", "it is a token of ROBOT"),
+        ("pat-old", "ROBOT", "the token has expired"),
+        ("pat-off", "ROBOT", "the token is disabled"),
+        ("pat-good", "CHOOSY", "the token belongs to ROBOT"),
     ],
 )
 async def test_invalid_pat_is_rejected_with_generic_error(

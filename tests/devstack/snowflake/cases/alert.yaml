@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-alert
-a new alert is suspended, and shows its texts as they were typed:
+a new alert is suspended and shows its condition and action verbatim:
   - CREATE DATABASE d
   - CREATE WAREHOUSE wh
   - {sql: "CREATE ALERT a SCHEDULE = '5 MINUTE' WAREHOUSE = wh COMMENT = 'c' IF (EXISTS ( select (1) from t )) THEN CALL p()", status: Alert A successfully created.}
@@ -20,7 +20,7 @@ a new alert is suspended, and shows its texts as they were typed:
   - {sql: "DROP ALERT IF EXISTS a", effect: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-alert#syntax
-what is no alert is refused:
+invalid definitions are rejected:
   - CREATE DATABASE d
   - CREATE WAREHOUSE wh
   - {sql: "CREATE ALERT a", error: '001003', text: "unexpected '<EOF>'"}
@@ -35,7 +35,7 @@ what is no alert is refused:
   - {sql: "CREATE ALERT a SCHEDULE = 'USING CRON 0 9 * * * Mars' IF (EXISTS (SELECT 1)) THEN SELECT 2", error: '999999', text: time zone}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-alert
-each part is changed by its own form:
+each part has its own form of ALTER:
   - CREATE DATABASE d
   - CREATE WAREHOUSE wh
   - {sql: "CREATE ALERT a SCHEDULE = '5 MINUTE' IF (EXISTS (SELECT 1)) THEN SELECT 2", status: Alert A successfully created.}
@@ -56,7 +56,7 @@ each part is changed by its own form:
   - {sql: "ALTER ALERT IF EXISTS b SUSPEND", effect: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-alert#access-control-requirements
-it runs where its owner may run it:
+resuming requires the owner's privileges:
   - {as: ACCOUNTADMIN, sql: CREATE ROLE o}
   - GRANT ROLE o TO ROLE ACCOUNTADMIN
   - CREATE DATABASE d

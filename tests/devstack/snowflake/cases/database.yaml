@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-create makes the owner the primary role and prints what Snowflake prints:
+create sets the primary role as owner, and the output matches Snowflake:
   - {sql: CREATE DATABASE d COMMENT = 'it''s', status: Database D successfully created.}
   - sql: SHOW DATABASES
     columns: [created_on, name, is_default, is_current, origin, owner, comment, options, retention_time, kind, budget,
@@ -8,7 +8,7 @@ create makes the owner the primary role and prints what Snowflake prints:
             owner_role_type: ROLE, created_on: 1800000001000}]
 
 # https://docs.snowflake.com/en/sql-reference/identifiers-syntax
-a bare name is folded, a quoted one is kept:
+unquoted names are uppercased and quoted names are preserved:
   - CREATE DATABASE my_Db
   - CREATE DATABASE "my_Db"
   - CREATE DATABASE "d""q.1"
@@ -16,7 +16,7 @@ a bare name is folded, a quoted one is kept:
   - {sql: DROP DATABASE "MY_DB", status: MY_DB successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-a taken name:
+the name already exists:
   - CREATE DATABASE d
   - {sql: CREATE DATABASE d, error: '002002', sqlstate: '42710', text: Object 'D' already exists.}
   - {sql: CREATE DATABASE IF NOT EXISTS d, status: 'D already exists, statement succeeded.'}
@@ -24,7 +24,7 @@ a taken name:
   - {sql: CREATE OR REPLACE DATABASE d, status: Database D successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database#general-usage-notes
-a taken name that the role can not see:
+the name belongs to an object that the role cannot see:
   - {as: SYSADMIN, sql: CREATE DATABASE d}
   - {as: R, sql: CREATE DATABASE d, error: '003041', sqlstate: '42710', text: "Database 'D' already exists, but current role"}
   - {sql: CREATE DATABASE IF NOT EXISTS d, error: '003041', sqlstate: '42710'}
@@ -36,7 +36,7 @@ a taken name that the role can not see:
   - {as: SYSADMIN, sql: SHOW DATABASES, rows: [{name: D, comment: ''}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-if exists and if not exists forgive nothing else in the statement:
+IF EXISTS and IF NOT EXISTS do not suppress other errors:
   - CREATE DATABASE d
   - {sql: CREATE DATABASE IF NOT EXISTS d DATA_RETENTION_TIME_IN_DAYS = 1000, error: '001008', text: '[1000]'}
   - {sql: CREATE DATABASE IF NOT EXISTS d COMMENT = 5, error: '001008', sqlstate: '22023', text: 'invalid value [5] for parameter ''COMMENT'''}
@@ -48,7 +48,7 @@ if exists and if not exists forgive nothing else in the statement:
   - {sql: ALTER DATABASE nope SET DATA_RETENTION_TIME_IN_DAYS = 1000, error: '002003', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/use-secondary-roles
-create takes the privilege of the primary role:
+create requires the privilege on the primary role:
   - {as: PUBLIC, sql: CREATE DATABASE d, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on account}
   - {as: R2, user: U, sql: CREATE DATABASE d, error: '003001', sqlstate: '42501'}
   - {as: PUBLIC, sql: CREATE DATABASE IF NOT EXISTS d, error: '003001', sqlstate: '42501'}
@@ -67,26 +67,26 @@ errors name the missing privilege:
   - {as: SECURITYADMIN, sql: GRANT ROLE r TO USER nope, error: '002003', text: must have USAGE granted on ACCOUNT FH00001.}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE SCHEMA d.s
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.s TO ROLE stranger
-  - as: STRANGER
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.s TO ROLE supplier
+  - as: SUPPLIER
     sql: DROP SCHEMA d.s
     error: '003001'
-    message: "SQL access control error:\nInsufficient privileges to operate on schema 'S'. Your primary role STRANGER must have OWNERSHIP
+    message: "SQL access control error:\nInsufficient privileges to operate on schema 'S'. Your primary role SUPPLIER must have OWNERSHIP
       granted on SCHEMA D.S."
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-older servers stop before the hint:
+errors have no privilege hint if hints are disabled:
   - {hints: false}
   - {sql: DROP DATABASE d, error: '002003', message: "SQL compilation error:\nDatabase 'D' does not exist or not authorized."}
   - {as: PUBLIC, sql: CREATE DATABASE d, error: '003001', message: "SQL access control error:\nInsufficient privileges to operate on account 'FH00001'."}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-nobody is told of a privilege where a role is wanted:
+errors have no privilege hint if a role is required:
   - {sql: ALTER ACCOUNT SET TIMEZONE = 'UTC', error: '003001', message: "SQL access control error:\nInsufficient privileges to operate on account 'FH00001'."}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-public and information schema are born with it:
+PUBLIC and INFORMATION_SCHEMA are created with the database:
   - CREATE TRANSIENT DATABASE d
   - sql: SHOW SCHEMAS IN DATABASE d
     rows: [{name: INFORMATION_SCHEMA, owner: '', owner_role_type: ''}, {name: PUBLIC, owner: R, options: TRANSIENT, is_current: Y}]
@@ -124,7 +124,7 @@ values out of range or of the wrong type:
   - {sql: SHOW DATABASES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-what the grammar does not have:
+invalid syntax is rejected:
   - {sql: CREATE DATABASE d COLOUR = 'red', error: '001420', text: invalid property 'COLOUR' for 'DATABASE'}
   - {sql: CREATE DATABASE d COMMENT 'c', error: '001003', text: unexpected ''}
   - {sql: 'CREATE DATABASE d COMMENT = ''c'', COMMENT = ''d''', error: '001003', text: "unexpected ','"}
@@ -140,7 +140,7 @@ what the grammar does not have:
   - {sql: DROP DATABASE d FORCE, error: '001003', text: unexpected 'FORCE'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-references to what the account does not have:
+references to missing objects:
   - {sql: CREATE DATABASE d EXTERNAL_VOLUME = "v", error: '002003', text: must have at least one privilege granted on VOLUME "v".}
   - {sql: CREATE DATABASE d CATALOG = other, error: '002003', text: Integration 'OTHER'}
   - {sql: CREATE DATABASE d DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU = 'mine', error: '002003', text: Compute pool 'MINE'}
@@ -149,7 +149,7 @@ references to what the account does not have:
   - {sql: SHOW DATABASES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-levels need a privilege on the account:
+log and trace levels require an account privilege:
   - {sql: CREATE DATABASE d LOG_LEVEL = 'INFO', error: '003001', text: MODIFY LOG LEVEL}
   - CREATE DATABASE d
   - {sql: ALTER DATABASE d SET TRACE_LEVEL = 'ALWAYS', error: '003001', sqlstate: '42501'}
@@ -182,7 +182,7 @@ set and unset:
   - {sql: SHOW DATABASES, rows: [{comment: said}]}
 
 # https://docs.snowflake.com/en/sql-reference/parameters
-unset goes back to what the account says:
+unset restores the account's value:
   - {as: ACCOUNTADMIN, sql: ALTER ACCOUNT SET DATA_RETENTION_TIME_IN_DAYS = 5}
   - {as: R, sql: CREATE DATABASE d DATA_RETENTION_TIME_IN_DAYS = 1}
   - ALTER DATABASE d UNSET DATA_RETENTION_TIME_IN_DAYS
@@ -190,7 +190,7 @@ unset goes back to what the account says:
   - {sql: ALTER ACCOUNT UNSET DATA_RETENTION_TIME_IN_DAYS, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database
-modify is enough for the comment and nothing else:
+MODIFY allows only changing the comment:
   - CREATE DATABASE d
   - GRANT MODIFY ON DATABASE d TO ROLE r2
   - {as: R2, sql: ALTER DATABASE d SET COMMENT = 'c'}
@@ -201,12 +201,12 @@ modify is enough for the comment and nothing else:
   - {sql: USE DATABASE d, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-a role above the owner may do what the owner may:
+a parent role inherits the owner's privileges:
   - CREATE DATABASE d
   - {as: SYSADMIN, sql: DROP DATABASE d}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database
-rename keeps what is inside and takes no taken name:
+rename keeps the contents and rejects an existing name:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
   - CREATE DATABASE e
@@ -224,7 +224,7 @@ swap exchanges the names:
   - {sql: SHOW DATABASES, rows: [{name: A, comment: second}, {name: B, comment: first}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/undrop-database
-drop takes everything inside and undrop brings it back:
+drop removes the contents and undrop restores them:
   - CREATE DATABASE d COMMENT = 'c'
   - CREATE SCHEMA d.s
   - {sql: DROP DATABASE d CASCADE, status: D successfully dropped.}
@@ -238,7 +238,7 @@ drop takes everything inside and undrop brings it back:
   - {sql: UNDROP DATABASE d, error: '090025', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/undrop-database
-undrop takes the latest and needs the name free:
+undrop restores the latest version and requires a free name:
   - CREATE DATABASE d COMMENT = 'old'
   - CREATE OR REPLACE DATABASE d COMMENT = 'new'
   - {sql: UNDROP DATABASE d, error: '002002', sqlstate: '42710'}
@@ -247,7 +247,7 @@ undrop takes the latest and needs the name free:
   - {sql: SHOW DATABASES, rows: [{name: D, comment: old}, {name: E, comment: new}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database
-undrop ends with the retention:
+undrop fails after the retention period:
   - CREATE DATABASE d DATA_RETENTION_TIME_IN_DAYS = 2
   - DROP DATABASE d
   - {sql: SHOW DATABASES HISTORY, later: 172000, rows: [{name: D}]}
@@ -255,7 +255,7 @@ undrop ends with the retention:
   - {sql: UNDROP DATABASE d, error: '090025', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-or-alter
-create or alter leaves nothing that it does not say:
+create or alter resets omitted properties:
   - CREATE DATABASE d COMMENT = 'c' DATA_RETENTION_TIME_IN_DAYS = 7
   - CREATE OR ALTER DATABASE d MAX_DATA_EXTENSION_TIME_IN_DAYS = 3
   - {sql: SHOW DATABASES, rows: [{comment: '', retention_time: '1', created_on: 1800000001000}]}
@@ -285,17 +285,17 @@ show filters:
   - {sql: SHOW DATABASE, error: '001003', sqlstate: '42000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-databases
-who sees a database:
+visibility:
   - CREATE DATABASE d
-  - {as: STRANGER, sql: SHOW DATABASES, rows: []}
+  - {as: SUPPLIER, sql: SHOW DATABASES, rows: []}
   - {as: SECURITYADMIN, sql: SHOW DATABASES, rows: [{name: D}]}
-  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW DATABASES, rows: [{name: D}]}
+  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW DATABASES, rows: [{name: D}]}
   - {sql: DROP DATABASE d, error: '003001', sqlstate: '42501'}
   - {sql: DESCRIBE DATABASE d, error: '002003', sqlstate: '02000'}
-  - {as: ACCOUNTADMIN, sql: REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE stranger}
-  - {as: ACCOUNTADMIN, sql: GRANT MONITOR USAGE ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW DATABASES, rows: [{name: D}]}
+  - {as: ACCOUNTADMIN, sql: REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE supplier}
+  - {as: ACCOUNTADMIN, sql: GRANT MONITOR USAGE ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW DATABASES, rows: [{name: D}]}
   - {sql: SHOW SCHEMAS IN DATABASE d, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/desc-database
@@ -326,19 +326,19 @@ replication:
   - {sql: ALTER DATABASE e ENABLE REPLICATION TO ACCOUNTS freehold.dr, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/user-guide/intro-editions#data-replication-failover
-failover takes business critical edition:
+failover requires Business Critical edition:
   - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
   - {sql: ALTER DATABASE d ENABLE REPLICATION TO ACCOUNTS freehold.dr, status: Statement executed successfully.}
   - {sql: ALTER DATABASE d ENABLE FAILOVER TO ACCOUNTS freehold.dr, error: '000002', sqlstate: 0A000, text: Unsupported feature 'FAILOVER'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-standard edition keeps one day:
+Standard edition limits retention to one day:
   - {edition: STANDARD}
   - {sql: CREATE DATABASE d DATA_RETENTION_TIME_IN_DAYS = 2, error: '001008', sqlstate: '22023'}
   - CREATE DATABASE d DATA_RETENTION_TIME_IN_DAYS = 1
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-clone
-a clone has what its source has, but is offered to no account:
+a clone copies its source but is not replicated:
   - {as: ACCOUNTADMIN, sql: CREATE TRANSIENT DATABASE d COMMENT = 'c' MAX_DATA_EXTENSION_TIME_IN_DAYS = 3}
   - CREATE SCHEMA d.s WITH MANAGED ACCESS
   - GRANT USAGE ON SCHEMA d.s TO ROLE r2
@@ -364,7 +364,7 @@ a clone has what its source has, but is offered to no account:
   - {as: R, sql: CREATE DATABASE g CLONE d, error: '002003', sqlstate: '02000', text: Database 'D' does not exist or not authorized}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database
-foreign keys and network rules hold a database:
+foreign keys and network rules block a drop:
   - CREATE DATABASE d
   - CREATE TABLE d.public.t (id NUMBER(38,0) PRIMARY KEY)
   - CREATE DATABASE e
@@ -392,7 +392,7 @@ foreign keys and network rules hold a database:
   - {sql: DROP DATABASE e, status: E successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/functions/system_enable_behavior_change_bundle
-behaviour change bundles are switched:
+behavior change bundles can be enabled and disabled:
   - {sql: SELECT SYSTEM$BEHAVIOR_CHANGE_BUNDLE_STATUS('2026_08') AS b, rows: [{B: DISABLED}]}
   - {sql: SELECT SYSTEM$BEHAVIOR_CHANGE_BUNDLE_STATUS('2026_07') AS b, rows: [{B: ENABLED}]}
   - {sql: SELECT SYSTEM$BEHAVIOR_CHANGE_BUNDLE_STATUS('2024_01') AS b, rows: [{B: RELEASED}]}

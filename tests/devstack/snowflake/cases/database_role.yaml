@@ -1,5 +1,5 @@
-# seen: mlorek/frostlake DatabaseRoleGrantListingTest, statuses that a live account answered
-every status names the database too:
+# seen: mlorek/frostlake DatabaseRoleGrantListingTest, status messages from a real account
+status messages include the database name:
   - CREATE DATABASE d
   - {sql: CREATE DATABASE ROLE d.a COMMENT = 'first', status: Role D.A successfully created.}
   - {sql: CREATE DATABASE ROLE IF NOT EXISTS d.a, status: 'D.A already exists, statement succeeded.'}
@@ -37,7 +37,7 @@ show lists the roles of one database:
   - {sql: SHOW TERSE DATABASE ROLES IN DATABASE d, error: '001003', sqlstate: '42000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-database-roles
-any right on the database shows all its roles, none gives rights on them:
+any privilege on the database lists its roles but grants nothing on them:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - {as: R2, sql: SHOW DATABASE ROLES IN DATABASE d, error: '002043', sqlstate: '02000'}
@@ -50,7 +50,7 @@ any right on the database shows all its roles, none gives rights on them:
   - {sql: CREATE DATABASE ROLE d.a, error: '003041', sqlstate: '42710', text: "Database role 'D.A' already exists, but current role has no privileges on it."}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database-role
-comment and name change:
+change the comment and the name:
   - CREATE DATABASE d
   - CREATE DATABASE e
   - CREATE DATABASE ROLE d.a
@@ -68,7 +68,7 @@ comment and name change:
   - {sql: CREATE OR ALTER DATABASE ROLE d.c COMMENT = 'new', status: Role D.C successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database-role
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - {sql: CREATE DATABASE ROLE d.public.a, error: '001003', sqlstate: '42000', text: unexpected '.'}
   - {sql: CREATE TRANSIENT DATABASE ROLE d.a, error: '001003', sqlstate: '42000'}
@@ -82,7 +82,7 @@ what the grammar does not have:
   - {sql: GRANT ROLE r TO DATABASE ROLE d.a, error: '001003', sqlstate: '42000', text: unexpected 'DATABASE'}
 
 # seen: mlorek/frostlake DatabaseRoleGrantListingTest, aDatabaseRoleHoldsUsageOnItsDatabase
-it may use its database from the start, by nobody's grant:
+a new role has USAGE on its database, without a grantor:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - CREATE DATABASE ROLE d.nested
@@ -99,30 +99,30 @@ it may use its database from the start, by nobody's grant:
   - {sql: SHOW GRANTS TO DATABASE ROLE d.a LIMIT 1, rows: [{granted_on: DATABASE, granted_by: ''}]}
 
 # seen: mlorek/frostlake DatabaseRoleTest, aDatabaseRoleIsGrantedToRolesDatabaseRolesAndUsers
-roles, database roles and users hold it:
+it can be granted to roles, database roles and users:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.held
   - CREATE DATABASE ROLE d.holder
-  - {sql: GRANT DATABASE ROLE d.held TO ROLE stranger, effect: [grant USAGE ON DATABASE ROLE D.HELD TO ROLE STRANGER BY R]}
+  - {sql: GRANT DATABASE ROLE d.held TO ROLE supplier, effect: [grant USAGE ON DATABASE ROLE D.HELD TO ROLE SUPPLIER BY R]}
   - {sql: GRANT DATABASE ROLE d.held TO DATABASE ROLE d.holder, effect: [grant USAGE ON DATABASE ROLE D.HELD TO DATABASE ROLE D.HOLDER BY R]}
   - {sql: GRANT DATABASE ROLE d.held TO USER u, effect: [grant USAGE ON DATABASE ROLE D.HELD TO USER U BY R]}
   - sql: SHOW GRANTS OF DATABASE ROLE d.held
     columns: [created_on, role, granted_to, grantee_name, granted_by]
-    rows: [{role: D.HELD, granted_to: DATABASE_ROLE, grantee_name: HOLDER}, {granted_to: ROLE, grantee_name: STRANGER},
+    rows: [{role: D.HELD, granted_to: DATABASE_ROLE, grantee_name: HOLDER}, {granted_to: ROLE, grantee_name: SUPPLIER},
            {granted_to: USER, grantee_name: U}]
   - sql: SHOW GRANTS ON DATABASE ROLE d.held
     rows: [{granted_to: DATABASE_ROLE, grantee_name: HOLDER}, {privilege: OWNERSHIP, name: D.HELD, grantee_name: R},
-           {granted_to: ROLE, grantee_name: STRANGER}, {granted_to: USER, grantee_name: U}]
-  - {sql: SHOW GRANTS TO ROLE stranger, as: SECURITYADMIN, rows: [{privilege: USAGE, granted_on: DATABASE_ROLE, name: D.HELD}]}
+           {granted_to: ROLE, grantee_name: SUPPLIER}, {granted_to: USER, grantee_name: U}]
+  - {sql: SHOW GRANTS TO ROLE supplier, as: SECURITYADMIN, rows: [{privilege: USAGE, granted_on: DATABASE_ROLE, name: D.HELD}]}
   - {sql: SHOW GRANTS TO USER u, rows: [{granted_on: DATABASE_ROLE, name: D.HELD, role: null}, {granted_on: ROLE, role: R}, {role: R2}]}
   - sql: SHOW DATABASE ROLES IN DATABASE d
     rows: [{name: HELD, granted_to_roles: 1, granted_to_database_roles: 1, granted_database_roles: 0},
            {name: HOLDER, granted_to_roles: 0, granted_database_roles: 1}]
-  - {sql: REVOKE DATABASE ROLE d.held FROM ROLE stranger, status: Statement executed successfully.}
+  - {sql: REVOKE DATABASE ROLE d.held FROM ROLE supplier, status: Statement executed successfully.}
   - {sql: REVOKE DATABASE ROLE d.held FROM DATABASE ROLE d.holder RESTRICT, status: Statement executed successfully.}
   - {sql: REVOKE DATABASE ROLE d.held FROM USER u CASCADE, effect: [revoke USAGE ON DATABASE ROLE D.HELD FROM USER U BY R]}
   - {sql: SHOW GRANTS OF DATABASE ROLE d.held, rows: []}
-  - {sql: GRANT DATABASE ROLE d.nope TO ROLE stranger, error: '002003', sqlstate: '02000', text: Database role 'D.NOPE'}
+  - {sql: GRANT DATABASE ROLE d.nope TO ROLE supplier, error: '002003', sqlstate: '02000', text: Database role 'D.NOPE'}
   - {sql: GRANT DATABASE ROLE d.held TO DATABASE ROLE d.nope, error: '002003', sqlstate: '02000', text: Database role 'D.NOPE'}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_06/bcr-2371
@@ -132,11 +132,11 @@ before the bundle database roles are listed with their database:
   - CREATE DATABASE ROLE d.held
   - CREATE DATABASE ROLE d.holder
   - GRANT DATABASE ROLE d.held TO DATABASE ROLE d.holder
-  - GRANT DATABASE ROLE d.held TO ROLE stranger
-  - {sql: SHOW GRANTS OF DATABASE ROLE d.held, rows: [{granted_to: DATABASE_ROLE, grantee_name: D.HOLDER}, {granted_to: ROLE, grantee_name: STRANGER}]}
+  - GRANT DATABASE ROLE d.held TO ROLE supplier
+  - {sql: SHOW GRANTS OF DATABASE ROLE d.held, rows: [{granted_to: DATABASE_ROLE, grantee_name: D.HOLDER}, {granted_to: ROLE, grantee_name: SUPPLIER}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-database-role
-who may grant it to whom:
+allowed grantors and grantees:
   - CREATE DATABASE d
   - CREATE DATABASE e
   - CREATE DATABASE ROLE d.a
@@ -147,16 +147,16 @@ who may grant it to whom:
   - {sql: GRANT DATABASE ROLE d.b TO DATABASE ROLE d.a, error: '999999', text: roles would form a cycle}
   - {sql: GRANT DATABASE ROLE d.a TO DATABASE ROLE d.a, error: '999999', text: roles would form a cycle}
   - GRANT DATABASE ROLE d.b TO ROLE r2
-  - {as: R2, sql: GRANT DATABASE ROLE d.b TO ROLE stranger, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on database_role 'B'."}
+  - {as: R2, sql: GRANT DATABASE ROLE d.b TO ROLE supplier, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on database_role 'B'."}
   - {as: R, sql: GRANT DATABASE ROLE d.b TO ROLE r2 WITH GRANT OPTION, effect: [grant USAGE ON DATABASE ROLE D.B TO ROLE R2 WITH GRANT OPTION BY R]}
-  - {as: R2, sql: GRANT DATABASE ROLE d.b TO ROLE stranger, effect: [grant USAGE ON DATABASE ROLE D.B TO ROLE STRANGER BY R2]}
+  - {as: R2, sql: GRANT DATABASE ROLE d.b TO ROLE supplier, effect: [grant USAGE ON DATABASE ROLE D.B TO ROLE SUPPLIER BY R2]}
   - {as: R, sql: REVOKE DATABASE ROLE d.b FROM ROLE r2, error: '003935', sqlstate: '23001', text: '0 grant(s) revoked, 1 grant(s) skipped due to dependent grants'}
   - sql: REVOKE GRANT OPTION FOR DATABASE ROLE d.b FROM ROLE r2 CASCADE
-    effect: [revoke USAGE ON DATABASE ROLE D.B FROM ROLE STRANGER BY R2, grant USAGE ON DATABASE ROLE D.B TO ROLE R2 BY R]
-  - {as: STRANGER, sql: GRANT DATABASE ROLE d.b TO ROLE r2, error: '002003', sqlstate: '02000', text: Database 'D'}
+    effect: [revoke USAGE ON DATABASE ROLE D.B FROM ROLE SUPPLIER BY R2, grant USAGE ON DATABASE ROLE D.B TO ROLE R2 BY R]
+  - {as: SUPPLIER, sql: GRANT DATABASE ROLE d.b TO ROLE r2, error: '002003', sqlstate: '02000', text: Database 'D'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-privilege#required-parameters
-its privileges end at its database:
+its privileges are limited to its database:
   - CREATE DATABASE d
   - CREATE DATABASE e
   - CREATE DATABASE ROLE d.a
@@ -168,7 +168,7 @@ its privileges end at its database:
   - {sql: GRANT IMPORTED PRIVILEGES ON DATABASE d TO DATABASE ROLE d.a, error: '999999', text: IMPORTED PRIVILEGES can't be granted to a database role.}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-overview#types-of-roles
-an account role that holds it has its rights, the database included:
+an account role inherits its privileges, including USAGE on the database:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - GRANT USAGE ON SCHEMA d.public TO DATABASE ROLE d.a
@@ -183,35 +183,35 @@ an account role that holds it has its rights, the database included:
   - {as: R2, sql: SHOW DATABASES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-database-role
-granted to a user it counts while all secondary roles are active, but not for create:
+a grant to a user applies with all secondary roles active, except for CREATE:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - GRANT CREATE SEQUENCE ON SCHEMA d.public TO DATABASE ROLE d.a
-  - {as: STRANGER, user: U, sql: USE SECONDARY ROLES NONE}
+  - {as: SUPPLIER, user: U, sql: USE SECONDARY ROLES NONE}
   - {sql: SHOW SCHEMAS IN DATABASE d, error: '002043', sqlstate: '02000'}
   - {as: SECURITYADMIN, sql: REVOKE ROLE r FROM USER u}
   - GRANT DATABASE ROLE d.a TO USER u
-  - {as: STRANGER, user: U, sql: SHOW SCHEMAS IN DATABASE d, rows: [{name: INFORMATION_SCHEMA}, {name: PUBLIC}]}
+  - {as: SUPPLIER, user: U, sql: SHOW SCHEMAS IN DATABASE d, rows: [{name: INFORMATION_SCHEMA}, {name: PUBLIC}]}
   - {sql: SELECT CURRENT_SECONDARY_ROLES() s, rows: [{S: '{"roles":"PUBLIC,R2","value":"ALL"}'}]}
   - {sql: CREATE SEQUENCE d.public.q, error: '003001', sqlstate: '42501'}
   - USE SECONDARY ROLES NONE
   - {sql: SHOW DATABASES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database-role
-drop gives what it owned to the role that drops it, and takes its grants along:
+drop transfers its objects to the dropping role and removes its grants:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - CREATE SEQUENCE d.public.q
-  - GRANT DATABASE ROLE d.a TO ROLE stranger
+  - GRANT DATABASE ROLE d.a TO ROLE supplier
   - {as: SECURITYADMIN, sql: GRANT OWNERSHIP ON SEQUENCE d.public.q TO DATABASE ROLE d.a}
   - {as: SYSADMIN, sql: SHOW SEQUENCES IN SCHEMA d.public, rows: []}
   - {as: SECURITYADMIN, sql: SHOW SEQUENCES IN SCHEMA d.public, rows: [{name: Q, owner: A, owner_role_type: DATABASE_ROLE}]}
   - {as: R, sql: DROP DATABASE ROLE d.a, status: D.A successfully dropped.}
   - {sql: SHOW SEQUENCES IN SCHEMA d.public, rows: [{name: Q, owner: R, owner_role_type: ROLE}]}
-  - {as: SECURITYADMIN, sql: SHOW GRANTS TO ROLE stranger, rows: []}
+  - {as: SECURITYADMIN, sql: SHOW GRANTS TO ROLE supplier, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database-role
-with future grants it is dropped by who manages grants:
+dropping a role with future grants requires MANAGE GRANTS:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - {as: SECURITYADMIN, sql: GRANT USAGE ON DATABASE d TO ROLE securityadmin}
@@ -221,7 +221,7 @@ with future grants it is dropped by who manages grants:
   - {sql: SHOW FUTURE GRANTS IN DATABASE d, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database-role
-a dropped database takes its roles and their rights along, and brings them back:
+its roles and their grants are dropped and restored with a database:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a
   - GRANT DATABASE ROLE d.a TO ROLE r2
@@ -232,7 +232,7 @@ a dropped database takes its roles and their rights along, and brings them back:
   - {as: R2, sql: SHOW DATABASES, rows: [{name: D}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-clone
-a cloned database has its own roles, which hold there what the original's do:
+a cloned database has its own roles with the same privileges:
   - CREATE DATABASE d
   - CREATE DATABASE ROLE d.a COMMENT = 'c'
   - GRANT USAGE ON SCHEMA d.public TO DATABASE ROLE d.a

@@ -96,7 +96,7 @@ the defaults of each type:
   - {sql: CREATE FILE FORMAT c TYPE = 'TSV', error: '001008', sqlstate: '22023', text: 'invalid value [''TSV''] for parameter ''TYPE'''}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-file-format#type-csv
-what csv takes:
+CSV options:
   - CREATE DATABASE d
   - sql: CREATE FILE FORMAT f TYPE = 'CSV' SKIP_HEADER = 2 SKIP_BLANK_LINES = TRUE FILE_EXTENSION = 'txt' COMMENT = 'c'
     status: File format F successfully created.
@@ -144,7 +144,7 @@ what csv takes:
   - {sql: CREATE FILE FORMAT l SKIP_HEADER = 1 SKIP_HEADER = 2, error: '999999', sqlstate: '99999', text: duplicate property 'SKIP_HEADER'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-file-format#format-type-options-formattypeoptions
-characters can be spelled as hex and octal values:
+characters can be written as hex and octal values:
   - CREATE DATABASE d
   - CREATE FILE FORMAT f FIELD_DELIMITER = '\\x7C' RECORD_DELIMITER = '0x0D0A' ESCAPE = '\\' FIELD_OPTIONALLY_ENCLOSED_BY = '"'
   - sql: SHOW FILE FORMATS LIKE 'f'
@@ -171,7 +171,7 @@ characters can be spelled as hex and octal values:
     text: 'invalid value [''|''] for parameter ''FIELD_OPTIONALLY_ENCLOSED_BY'''
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-file-format#type-json
-what the other types take:
+options of the other types:
   - CREATE DATABASE d
   - {sql: CREATE FILE FORMAT j TYPE = 'JSON', status: File format J successfully created.}
   - sql: ALTER FILE FORMAT j SET STRIP_OUTER_ARRAY = TRUE ENABLE_OCTAL = TRUE ALLOW_DUPLICATE = TRUE STRIP_NULL_VALUES = TRUE
@@ -285,7 +285,7 @@ clones and temporary formats:
   - {sql: CREATE TRANSIENT FILE FORMAT d.public.t, error: '001003', sqlstate: '42000', text: syntax error line 1 at position 7 unexpected 'TRANSIENT'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-file-format#access-control-requirements
-who may make, use and see a format:
+privileges and visibility:
   - CREATE DATABASE d
   - CREATE FILE FORMAT f
   - GRANT USAGE ON DATABASE d TO ROLE r2

@@ -30,7 +30,7 @@ null handling and volatility:
   - {sql: CREATE FUNCTION g() RETURNS FLOAT LANGUAGE JAVASCRIPT IMMUTABLE VOLATILE AS 'return 1', error: '999999', sqlstate: '99999', text: duplicate property 'VOLATILITY'}
 
 # seen: mlorek/frostlake JavaScriptHandlerFunctionTest.java
-types that JavaScript has nothing for:
+types that JavaScript does not support:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f(x NUMBER) RETURNS VARCHAR LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', message: "Language JAVASCRIPT does not support type 'NUMBER(38,0)' for argument or return type."}
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', message: "Language JAVASCRIPT does not support type 'NUMBER(38,0)' for argument or return type."}
@@ -43,7 +43,7 @@ types that JavaScript has nothing for:
   - {sql: SHOW USER FUNCTIONS LIKE '_', rows: [{}, {arguments: T() RETURN TABLE (N NUMBER), is_table_function: 'Y'}, {arguments: U() RETURN TABLE ()}]}
 
 # seen: mlorek/frostlake JavaScriptHandlerFunctionTest.java
-names that JavaScript can't declare:
+names that are invalid in JavaScript:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION "delete"() RETURNS FLOAT LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', message: "Invalid UDF function name: 'delete'"}
   - {sql: CREATE FUNCTION "1abc"() RETURNS FLOAT LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', message: "Invalid UDF function name: '1abc'"}
@@ -53,7 +53,7 @@ names that JavaScript can't declare:
   - {sql: CREATE FUNCTION "ünï$"("arguments" FLOAT) RETURNS FLOAT LANGUAGE JAVASCRIPT AS 'return 1', status: Function ünï$ successfully created.}
 
 # seen: mlorek/frostlake RoutineBodyCompilationTest.java
-a body is not looked at:
+the body is not validated:
   - CREATE DATABASE d
   - {sql: "CREATE FUNCTION f(x FLOAT) RETURNS FLOAT LANGUAGE JAVASCRIPT AS '}{'", status: Function F successfully created.}
   - {sql: 'CREATE FUNCTION g() RETURNS VARCHAR LANGUAGE JAVASCRIPT AS $$return `a ${1 + 1} '' " \n ; -- é`;$$', status: Function G successfully created.}
@@ -64,7 +64,7 @@ a body is not looked at:
   - {sql: CREATE FUNCTION i() RETURNS VARCHAR LANGUAGE JAVASCRIPT AS return 1, error: '001003', sqlstate: '42000', text: unexpected 'return'}
 
 # seen: mlorek/frostlake RuntimeVersionPropertyTest.java
-what an inline language has no use for:
+properties that inline languages reject:
   - CREATE DATABASE d
   - {sql: 'CREATE FUNCTION f(a INT, a INT) RETURNS INT LANGUAGE JAVASCRIPT RUNTIME_VERSION = ''x'' AS ''return 1''', error: '001420', sqlstate: '22023', message: "SQL compilation error:\ninvalid property 'RUNTIME_VERSION' for 'FUNCTION'"}
   - {sql: CREATE FUNCTION f() RETURNS FLOAT LANGUAGE JAVASCRIPT HANDLER = 'h' AS 'return 1', error: '001420', sqlstate: '22023', message: "SQL compilation error:\ninvalid property 'handler' for 'JAVASCRIPT function'"}

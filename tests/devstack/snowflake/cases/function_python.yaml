@@ -27,7 +27,7 @@ create, show and describe:
       - {property: is_aggregate, value: 'false'}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/functions_integration_test.go
-the least there is:
+minimal definition:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = 3.10 HANDLER = 'h' AS 'h = 1', status: Function F successfully created.}
@@ -47,7 +47,7 @@ a handler on a stage has no body:
   - {sql: CREATE FUNCTION h() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'sleepy.snore', error: '999999', sqlstate: '99999', text: Function H has no body.}
 
 # seen: mlorek/frostlake RuntimeVersionPropertyTest.java
-the stages of imports have to be there:
+the stages of imports must exist:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - CREATE STAGE st
@@ -56,14 +56,14 @@ the stages of imports have to be there:
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' IMPORTS = '@~/x.py' AS 'h = 1', error: '999999', sqlstate: '99999', text: 'invalid type of property ''''@~/x.py'''' for ''IMPORTS'''}
   - {sql: 'CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = ''3.11'' HANDLER = ''h'' IMPORTS = (''@~/a/x.py'', ''@st/b/x.py'') AS ''h = 1''', error: '999999', sqlstate: '99999', text: File 'x.py' is imported more than once.}
   - {sql: 'CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = ''3.11'' HANDLER = ''h'' IMPORTS = (''@~/a/x.py'', ''@%t/b/y.py'', ''@st/z.py'') AS ''h = 1''', status: Function F successfully created.}
-  - 'GRANT USAGE ON DATABASE d TO ROLE stranger'
-  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE stranger'
-  - GRANT USAGE ON WAREHOUSE w TO ROLE stranger
-  - {as: STRANGER, sql: USE WAREHOUSE w}
+  - 'GRANT USAGE ON DATABASE d TO ROLE supplier'
+  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE supplier'
+  - GRANT USAGE ON WAREHOUSE w TO ROLE supplier
+  - {as: SUPPLIER, sql: USE WAREHOUSE w}
   - {sql: CREATE FUNCTION d.public.g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' IMPORTS = ('@d.public.st/x.py') AS 'h = 1', error: '002003', sqlstate: '02000', text: Stage 'D.PUBLIC.ST' does not exist or not authorized.}
 
 # seen: mlorek/frostlake RuntimeVersionPropertyTest.java
-versions of the runtime:
+runtime versions:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON HANDLER = 'h' AS 'h = 1', error: '999999', sqlstate: '99999', message: Property 'runtime_version' must be specified}
@@ -76,7 +76,7 @@ versions of the runtime:
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.14' HANDLER = 'h' AS 'h = 1', status: Function F successfully created.}
 
 # seen: snowflakedb/terraform-provider-snowflake MIGRATION_GUIDE.md
-a warehouse has to be in use:
+an active warehouse is required:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' AS 'h = 1', error: '391528', sqlstate: '42601', message: "SQL compilation error:\nAn active warehouse is required for creating Python UDFs."}
   - CREATE WAREHOUSE w
@@ -100,7 +100,7 @@ packages:
   - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' ARTIFACT_REPOSITORY = snowflake.snowpark.pypi_shared_repository AS 'h = 1', error: '002003', sqlstate: '02000', text: Artifact repository 'SNOWFLAKE.SNOWPARK.PYPI_SHARED_REPOSITORY' does not exist}
 
 # seen: mlorek/frostlake PythonHandlerArityTest.java
-a handler has to take the arguments:
+the handler must accept the arguments:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - sql: "CREATE FUNCTION f(a INT, b INT) RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' AS 'def h(a): return 1'"
@@ -148,7 +148,7 @@ aggregates:
   - {sql: CREATE AGGREGATE FUNCTION f(a INT) RETURNS TABLE (b INT) LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'T' AS 'T = 1', error: '000002', sqlstate: 0A000, text: RETURNS TABLE of an AGGREGATE FUNCTION}
 
 # https://docs.snowflake.com/en/developer-guide/external-network-access/creating-using-external-network-access
-what external access takes can't be made here:
+external access refers to objects that are not emulated:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' EXTERNAL_ACCESS_INTEGRATIONS = (e) AS 'h = 1', error: '002003', sqlstate: '02000', text: Integration 'E' does not exist or not authorized.}
@@ -171,15 +171,15 @@ create or alter:
   - {sql: CREATE OR ALTER FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'i' AS 'i = 2', error: '000002', sqlstate: 0A000, message: Unsupported feature 'CREATE OR ALTER FUNCTION with another HANDLER'.}
 
 # https://docs.snowflake.com/en/developer-guide/secure-udf-procedure
-what a secure function does is only its owner's business:
+only the owner sees the definition of a secure function:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - CREATE SECURE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' AS 'h = 1'
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - GRANT USAGE ON FUNCTION f() TO ROLE stranger
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - GRANT USAGE ON FUNCTION f() TO ROLE supplier
   - {sql: DESCRIBE FUNCTION f(), rows: [{}, {}, {}, {}, {}, {value: h = 1}, {value: '[]'}, {value: h}, {value: '3.11'}, {value: '[]'}, {}, {}]}
-  - as: STRANGER
+  - as: SUPPLIER
     sql: DESCRIBE FUNCTION d.public.f()
     rows: [{property: signature, value: ()}, {}, {}, {}, {}, {property: body, value: null}, {property: imports, value: null}, {property: handler, value: null},
            {property: runtime_version, value: null}, {property: packages, value: null}, {property: installed_packages, value: null}, {property: is_aggregate, value: 'false'}]

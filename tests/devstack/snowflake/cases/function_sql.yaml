@@ -1,4 +1,4 @@
-# Functions whose handler is SQL, and what functions of every language share.
+# SQL functions, and behavior common to functions of all languages.
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-user-functions
 create and show:
@@ -18,7 +18,7 @@ create and show:
   - {sql: SHOW USER FUNCTIONS LIKE 'P' IN DATABASE d, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-functions
-what Snowflake itself provides is left out of the functions of users:
+SHOW USER FUNCTIONS omits built-in functions:
   - CREATE DATABASE d
   - CREATE FUNCTION squares() RETURNS INT AS '1'
   - sql: SHOW FUNCTIONS LIKE 'sq%' IN SCHEMA d.public
@@ -34,7 +34,7 @@ what Snowflake itself provides is left out of the functions of users:
   - {sql: SHOW USER FUNCTIONS IN CLASS c, error: '001003', sqlstate: '42000', text: unexpected 'c'}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/functions_integration_test.go
-describe tells signature, returns, language and body:
+describe returns signature, return type, language and body:
   - CREATE DATABASE d
   - CREATE FUNCTION f("x" FLOAT, I NUMBER(10, 2) DEFAULT 1) RETURNS NUMBER(36, 2) NOT NULL IMMUTABLE COMMENT = 'c' AS 'I::NUMBER(36,2)'
   - sql: DESCRIBE FUNCTION f(FLOAT, NUMBER)
@@ -48,7 +48,7 @@ describe tells signature, returns, language and body:
   - {sql: 'DESC FUNCTION d.public.f(DOUBLE, INT)', rows: [{}, {}, {}, {value: 'I::NUMBER(36,2)'}]}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/functions_integration_test.go
-every spelling of a type is one signature:
+synonyms of a type give the same signature:
   - CREATE DATABASE d
   - sql: >-
       CREATE FUNCTION f(a NUMBER(2, 0), b DECIMAL, c INTEGER, d DOUBLE PRECISION, e VARCHAR(20), f CHAR, g STRING,
@@ -64,7 +64,7 @@ every spelling of a type is one signature:
     status: F successfully dropped.
 
 # https://docs.snowflake.com/en/sql-reference/data-types-text
-a length comes back where it was given:
+an explicit length is preserved:
   - CREATE DATABASE d
   - CREATE FUNCTION a() RETURNS VARCHAR AS $$'x'$$
   - CREATE FUNCTION b() RETURNS VARCHAR(100) AS $$'x'$$
@@ -77,7 +77,7 @@ a length comes back where it was given:
   - {sql: SHOW USER FUNCTIONS LIKE 'e', rows: [{arguments: 'E() RETURN TABLE (A NUMBER, B VARCHAR, C BINARY)', is_table_function: 'Y'}]}
 
 # https://docs.snowflake.com/en/developer-guide/udf-stored-procedure-naming-conventions
-functions of one name are told apart by the types of their arguments:
+functions are overloaded by argument types:
   - CREATE DATABASE d
   - CREATE FUNCTION add5(n NUMBER) RETURNS NUMBER AS 'n + 5'
   - {sql: "CREATE FUNCTION add5(s VARCHAR) RETURNS VARCHAR AS $$s || '5'$$", status: Function ADD5 successfully created.}
@@ -92,7 +92,7 @@ functions of one name are told apart by the types of their arguments:
   - {sql: DROP FUNCTION IF EXISTS add5(NUMBER), status: Drop statement executed successfully (ADD5 already dropped).}
 
 # seen: snowflakedb/terraform-provider-snowflake KNOWN_ISSUES.md
-a function without the types of its arguments:
+a function name without argument types:
   - CREATE DATABASE d
   - CREATE FUNCTION f() RETURNS INT AS '1'
   - {sql: DROP FUNCTION f, error: '090208', sqlstate: '42601', message: Argument types of function 'F' must be specified.}
@@ -102,7 +102,7 @@ a function without the types of its arguments:
   - {sql: DROP FUNCTION f(), status: F successfully dropped.}
 
 # https://docs.snowflake.com/en/developer-guide/udf-stored-procedure-arguments
-a default can't tell functions apart:
+defaults do not distinguish overloads:
   - CREATE DATABASE d
   - CREATE FUNCTION a() RETURNS INT AS '1'
   - {sql: CREATE FUNCTION a(o INTEGER DEFAULT 0) RETURNS INT AS 'o', error: '000949', sqlstate: '42723', message: "SQL compilation error:\nCannot overload FUNCTION 'A' as it would cause ambiguous FUNCTION overloading."}
@@ -119,7 +119,7 @@ a default can't tell functions apart:
   - {sql: 'CREATE FUNCTION e(d DATE DEFAULT CURRENT_DATE(), t VARCHAR DEFAULT ''a,(b'') RETURNS VARCHAR AS ''t''', status: Function E successfully created.}
 
 # seen: mlorek/frostlake SqlUdfQueryBodyTypeTest.java
-what comes out has to be of the type that is declared:
+the result must have the declared type:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f() RETURNS VARCHAR AS '1', error: '090207', sqlstate: '42601', message: "Declared return type 'VARCHAR(134217728)' is incompatible with actual return type 'NUMBER(1,0)'"}
   - {sql: CREATE FUNCTION f() RETURNS INT AS $$'abc'$$, error: '090207', sqlstate: '42601', message: "Declared return type 'NUMBER(38,0)' is incompatible with actual return type 'VARCHAR(3)'"}
@@ -132,7 +132,7 @@ what comes out has to be of the type that is declared:
   - {sql: CREATE FUNCTION i() RETURNS DATE AS 'NULL', status: Function I successfully created.}
 
 # seen: mlorek/frostlake SqlTableFunctionReturnTypeTest.java
-a table function is held to its columns:
+a table function must return its declared columns:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f() RETURNS TABLE (x FLOAT) AS $$SELECT 'a'$$, error: '090207', sqlstate: '42601', message: "Declared return type 'FLOAT' for column 'X' is incompatible with actual return type 'VARCHAR(1)'"}
   - {sql: 'CREATE FUNCTION f() RETURNS TABLE (x INT) AS ''SELECT 1, 2''', error: '999999', sqlstate: '99999', message: Mismatch between declared return signature column count (1) and actual column count (2)}
@@ -142,7 +142,7 @@ a table function is held to its columns:
   - {sql: 'CREATE FUNCTION f(n INT) RETURNS TABLE (x INT, y VARCHAR) AS $$SELECT n, ''a'' UNION ALL SELECT n + 1, NULL$$', status: Function F successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-function
-what a body can't be:
+invalid bodies:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f(x INT) RETURNS INT AS 'y + 1', error: '000904', sqlstate: '42000', text: invalid identifier 'Y'}
   - {sql: CREATE FUNCTION f("x" INT) RETURNS INT AS 'x', error: '000904', sqlstate: '42000', text: invalid identifier 'X'}
@@ -157,7 +157,7 @@ what a body can't be:
   - {sql: '"SELECT"', error: '001003', sqlstate: '42000', text: unexpected '"SELECT"'}
 
 # seen: mlorek/frostlake SqlUdfQueryBodyParameterTest.java
-what a body reads:
+references in a body:
   - CREATE DATABASE d
   - CREATE TABLE t (n INT, s VARCHAR, d DATE)
   - {sql: CREATE FUNCTION f() RETURNS INT AS 'SELECT d FROM t', error: '090207', sqlstate: '42601', message: "Declared return type 'NUMBER(38,0)' is incompatible with actual return type 'DATE'"}
@@ -172,14 +172,14 @@ what a body reads:
   - {sql: CREATE FUNCTION h(m INT) RETURNS BOOLEAN AS 'm IN (SELECT n FROM public.t)', status: Function H successfully created.}
   - sql: CREATE FUNCTION i(m INT) RETURNS TABLE (n INT, s VARCHAR(5)) AS 'SELECT n, s FROM d.public.t WHERE n > m'
     status: Function I successfully created.
-  - 'GRANT USAGE ON DATABASE d TO ROLE stranger'
-  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE stranger'
-  - {as: STRANGER, sql: CREATE FUNCTION d.public.j() RETURNS INT AS 'SELECT n FROM t', error: '002003', sqlstate: 42S02, text: "'D.PUBLIC.T'"}
-  - {as: R, sql: GRANT INSERT ON TABLE d.public.t TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE FUNCTION d.public.j() RETURNS INT AS 'SELECT n FROM t', error: '003001', sqlstate: '42501', text: SELECT}
+  - 'GRANT USAGE ON DATABASE d TO ROLE supplier'
+  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE supplier'
+  - {as: SUPPLIER, sql: CREATE FUNCTION d.public.j() RETURNS INT AS 'SELECT n FROM t', error: '002003', sqlstate: 42S02, text: "'D.PUBLIC.T'"}
+  - {as: R, sql: GRANT INSERT ON TABLE d.public.t TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE FUNCTION d.public.j() RETURNS INT AS 'SELECT n FROM t', error: '003001', sqlstate: '42501', text: SELECT}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-function
-what stands between the name and the body:
+clauses between the name and the body:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f RETURNS INT AS '1', error: '001003', sqlstate: '42000', text: unexpected 'RETURNS'}
   - {sql: CREATE FUNCTION f() AS '1', error: '001003', sqlstate: '42000', text: unexpected 'AS'}
@@ -202,7 +202,7 @@ what stands between the name and the body:
   - {sql: 'CREATE FUNCTION f("x" INT, X INT) RETURNS INT VOLATILE LANGUAGE SQL COMMENT = ''c'' AS ''"x" - x''', status: Function F successfully created.}
 
 # seen: mlorek/frostlake RuntimeVersionPropertyTest.java
-what only other languages have:
+properties of other languages are rejected:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f() RETURNS INT RUNTIME_VERSION = 'x' AS 'x y', error: '001420', sqlstate: '22023', message: "SQL compilation error:\ninvalid property 'RUNTIME_VERSION' for 'FUNCTION'"}
   - {sql: CREATE FUNCTION f() RETURNS INT HANDLER = 'h' AS '1', error: '001420', sqlstate: '22023', message: "SQL compilation error:\ninvalid property 'handler' for 'SQL function'"}
@@ -212,7 +212,7 @@ what only other languages have:
   - {sql: CREATE FUNCTION f() RETURNS INT TARGET_PATH = '@~/a.jar' AS '1', error: '001420', sqlstate: '22023', text: TARGET_PATH}
 
 # seen: mlorek/frostlake CreateRoutineHandler.java
-what can be memoizable:
+restrictions on MEMOIZABLE:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION f() RETURNS ARRAY IMMUTABLE MEMOIZABLE COMMENT = 'c' AS 'ARRAY_CONSTRUCT(1)', status: Function F successfully created.}
   - {sql: SHOW USER FUNCTIONS, rows: [{is_memoizable: 'Y', arguments: F() RETURN ARRAY}]}
@@ -275,10 +275,10 @@ parameters are set by alter:
 replace:
   - CREATE DATABASE d
   - CREATE FUNCTION f(x INT) RETURNS INT AS 'x'
-  - GRANT USAGE ON FUNCTION f(INT) TO ROLE stranger
+  - GRANT USAGE ON FUNCTION f(INT) TO ROLE supplier
   - {sql: CREATE OR REPLACE FUNCTION f(y NUMBER(3)) COPY GRANTS RETURNS FLOAT AS '1::FLOAT', status: Function F successfully created.}
   - {sql: DESCRIBE FUNCTION f(INT), rows: [{value: (Y NUMBER)}, {value: FLOAT}, {}, {}]}
-  - {sql: SHOW GRANTS ON FUNCTION f(INT), rows: [{privilege: OWNERSHIP, grantee_name: R}, {privilege: USAGE, grantee_name: STRANGER}]}
+  - {sql: SHOW GRANTS ON FUNCTION f(INT), rows: [{privilege: OWNERSHIP, grantee_name: R}, {privilege: USAGE, grantee_name: SUPPLIER}]}
   - {sql: CREATE OR REPLACE FUNCTION f(y NUMBER(3)) RETURNS INT AS '1', status: Function F successfully created.}
   - {sql: SHOW GRANTS ON FUNCTION f(INT), rows: [{privilege: OWNERSHIP}]}
   - {sql: CREATE OR REPLACE FUNCTION f(y INT) RETURNS INT AS 'z', error: '000904', sqlstate: '42000', text: invalid identifier 'Z'}
@@ -286,10 +286,10 @@ replace:
   - {sql: CREATE OR REPLACE FUNCTION IF NOT EXISTS f(y INT) RETURNS INT AS 'y', error: '999999', sqlstate: 0A000, text: options IF NOT EXISTS and OR REPLACE are incompatible}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_04/bcr-2264
-create or alter resets what it leaves out and keeps grants:
+create or alter resets omitted properties and keeps grants:
   - CREATE DATABASE d
   - CREATE SECURE FUNCTION f(x INT) RETURNS INT COMMENT = 'c' AS 'x'
-  - GRANT USAGE ON FUNCTION f(INT) TO ROLE stranger
+  - GRANT USAGE ON FUNCTION f(INT) TO ROLE supplier
   - sql: CREATE OR ALTER FUNCTION f(x INT) RETURNS FLOAT AS '1::FLOAT'
     effect: ["alter FUNCTION D.PUBLIC.F(NUMBER) {SECURE: True -> False, COMMENT: 'c' -> 'user-defined function', BODY: 'x' -> '1::FLOAT', RETURNS: {type: 'NUMBER(38,0)'} -> {type: 'FLOAT'}}"]
   - {sql: SHOW GRANTS ON FUNCTION f(INT), rows: [{privilege: OWNERSHIP}, {privilege: USAGE}]}
@@ -302,41 +302,41 @@ create or alter resets what it leaves out and keeps grants:
   - {sql: CREATE OR ALTER FUNCTION g() RETURNS INT AS '1', status: Function G successfully created.}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-privileges
-who may do what:
+required privileges:
   - CREATE DATABASE d
   - CREATE FUNCTION f() RETURNS INT AS '1'
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: DESCRIBE FUNCTION d.public.f(), error: '002003', sqlstate: '02000', text: Function 'D.PUBLIC.F()' does not exist or not authorized.}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: DESCRIBE FUNCTION d.public.f(), error: '002003', sqlstate: '02000', text: Function 'D.PUBLIC.F()' does not exist or not authorized.}
   - {sql: SHOW USER FUNCTIONS IN DATABASE d, rows: []}
-  - {sql: CREATE FUNCTION d.public.f() RETURNS INT AS '1', error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on schema 'PUBLIC'. Your primary role STRANGER must have CREATE FUNCTION granted on SCHEMA D.PUBLIC.}
-  - {as: R, sql: GRANT MONITOR ON FUNCTION d.public.f() TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW USER FUNCTIONS IN DATABASE d, rows: []}
+  - {sql: CREATE FUNCTION d.public.f() RETURNS INT AS '1', error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on schema 'PUBLIC'. Your primary role SUPPLIER must have CREATE FUNCTION granted on SCHEMA D.PUBLIC.}
+  - {as: R, sql: GRANT MONITOR ON FUNCTION d.public.f() TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW USER FUNCTIONS IN DATABASE d, rows: []}
   - {sql: DESCRIBE FUNCTION d.public.f(), error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on function}
-  - {as: R, sql: GRANT USAGE ON FUNCTION d.public.f() TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW USER FUNCTIONS IN DATABASE d, rows: [{name: F}]}
+  - {as: R, sql: GRANT USAGE ON FUNCTION d.public.f() TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW USER FUNCTIONS IN DATABASE d, rows: [{name: F}]}
   - {sql: DESCRIBE FUNCTION d.public.f(), rows: [{}, {}, {}, {value: '1'}]}
   - {sql: DROP FUNCTION d.public.f(), error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on function}
   - {sql: ALTER FUNCTION d.public.f() SET COMMENT = 'c', error: '003001', sqlstate: '42501', text: OWNERSHIP}
-  - {as: R, sql: GRANT CREATE FUNCTION ON SCHEMA d.public TO ROLE stranger}
+  - {as: R, sql: GRANT CREATE FUNCTION ON SCHEMA d.public TO ROLE supplier}
   - {sql: ALTER FUNCTION d.public.f() SET SECURE}
-  - {as: STRANGER, sql: DESCRIBE FUNCTION d.public.f(), rows: [{}, {}, {}, {property: body, value: null}]}
+  - {as: SUPPLIER, sql: DESCRIBE FUNCTION d.public.f(), rows: [{}, {}, {}, {property: body, value: null}]}
   - {sql: CREATE FUNCTION d.public.f() RETURNS INT AS '1', error: '002002', sqlstate: '42710', text: Object 'F' already exists.}
-  - {as: R, sql: 'REVOKE USAGE, MONITOR ON FUNCTION d.public.f() FROM ROLE stranger'}
-  - {as: STRANGER, sql: CREATE OR REPLACE FUNCTION d.public.f() RETURNS INT AS '1', error: '003041', sqlstate: '42710', text: 'Function ''D.PUBLIC.F()'' already exists, but current role'}
+  - {as: R, sql: 'REVOKE USAGE, MONITOR ON FUNCTION d.public.f() FROM ROLE supplier'}
+  - {as: SUPPLIER, sql: CREATE OR REPLACE FUNCTION d.public.f() RETURNS INT AS '1', error: '003041', sqlstate: '42710', text: 'Function ''D.PUBLIC.F()'' already exists, but current role'}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-privileges
-a body may only use what the role may:
+a body can use only objects that the role can access:
   - CREATE DATABASE d
   - CREATE FUNCTION base(x INT) RETURNS INT AS 'x'
   - {sql: CREATE FUNCTION f(x INT) RETURNS INT AS 'base(x)', status: Function F successfully created.}
-  - 'GRANT USAGE ON DATABASE d TO ROLE stranger'
-  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE stranger'
-  - {as: STRANGER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', error: '002141', sqlstate: '42601', text: Unknown user-defined function}
-  - {as: R, sql: GRANT MONITOR ON FUNCTION d.public.base(INT) TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', error: '003001', sqlstate: '42501', text: USAGE}
-  - {as: R, sql: GRANT USAGE ON FUNCTION d.public.base(INT) TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', status: Function G successfully created.}
+  - 'GRANT USAGE ON DATABASE d TO ROLE supplier'
+  - 'GRANT USAGE, CREATE FUNCTION ON SCHEMA d.public TO ROLE supplier'
+  - {as: SUPPLIER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', error: '002141', sqlstate: '42601', text: Unknown user-defined function}
+  - {as: R, sql: GRANT MONITOR ON FUNCTION d.public.base(INT) TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', error: '003001', sqlstate: '42501', text: USAGE}
+  - {as: R, sql: GRANT USAGE ON FUNCTION d.public.base(INT) TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE FUNCTION d.public.g(x INT) RETURNS INT AS 'base(x)', status: Function G successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-user-functions
 a missing parent:
@@ -351,7 +351,7 @@ a missing parent:
   - {sql: UNDROP FUNCTION d.public.f(), error: '001003', sqlstate: '42000', text: unexpected 'FUNCTION'}
 
 # https://docs.snowflake.com/en/sql-reference/identifiers-syntax
-names and texts of every kind:
+special characters in names and strings:
   - CREATE DATABASE d
   - {sql: CREATE FUNCTION "a(b) ""c"" ;--é"("x y" INT) RETURNS INT COMMENT = '\\ '' "; -- $$' AS '"x y"', status: 'Function a(b) "c" ;--é successfully created.'}
   - {sql: SHOW USER FUNCTIONS, rows: [{name: 'a(b) "c" ;--é', arguments: 'a(b) "c" ;--é(NUMBER) RETURN NUMBER', description: '\ '' "; -- $$'}]}
@@ -363,7 +363,7 @@ names and texts of every kind:
   - {sql: CREATE FUNCTION select() RETURNS INT AS '1', error: '001003', sqlstate: '42000', text: unexpected 'select'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-function
-a temporary function is its session's own:
+a temporary function is private to its session:
   - CREATE DATABASE d
   - {sql: CREATE TEMPORARY FUNCTION f() RETURNS INT AS '1', status: Function F successfully created.}
   - {sql: SHOW USER FUNCTIONS, rows: [{name: F}]}

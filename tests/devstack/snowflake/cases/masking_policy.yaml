@@ -24,7 +24,7 @@ create with every clause:
       - {name: MP, signature: (VAL VARCHAR), return_type: VARCHAR(16777216), body: CASE WHEN CURRENT_ROLE() IN ('ANALYST') THEN val ELSE '***' END}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/masking_policy_integration_test.go
-what DESCRIBE prints of types and of the body:
+DESCRIBE output of types and the body:
   - CREATE DATABASE d
   - 'CREATE MASKING POLICY a AS (val NUMBER(10, 2), "other col" VARCHAR(100), v VECTOR(INT, 16), t TIMESTAMP_LTZ) RETURNS NUMBER(10, 2) -> val'
   - sql: DESC MASKING POLICY a
@@ -38,7 +38,7 @@ what DESCRIBE prints of types and of the body:
   - {sql: DESC MASKING POLICY c, rows: [{name: C, signature: (val BOOLEAN), return_type: BOOLEAN, body: '"val" AND TRUE'}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy: the representative bodies
-what a body may be:
+valid bodies:
   - CREATE DATABASE d
   - USE SCHEMA d.public
   - sql: CREATE MASKING POLICY a AS (val STRING) RETURNS STRING -> CASE WHEN CURRENT_ROLE() IN ('ANALYST') THEN val ELSE NULL END
@@ -72,7 +72,7 @@ what a body may be:
   - {sql: DESC MASKING POLICY h, rows: [{signature: (COMMENT VARCHAR), body: "IFF(comment = 'x', comment, 'y')"}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy
-what a body may not be:
+invalid bodies:
   - CREATE DATABASE d
   - sql: CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> nope
     error: '000904'
@@ -120,7 +120,7 @@ what a body may not be:
     text: 'Expression type does not match column data type, expecting NUMBER(38,0) but got VARCHAR(16777216) for column MP'
 
 # https://docs.snowflake.com/en/user-guide/security-column-ext-token-intro: the types must match
-what is masked and what is returned:
+argument and return types:
   - CREATE DATABASE d
   - sql: CREATE MASKING POLICY mp AS (val STRING) RETURNS NUMBER -> 1
     error: '999999'
@@ -145,7 +145,7 @@ what is masked and what is returned:
     text: syntax error line 1 at position 32 unexpected ')'.
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - sql: CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING => val
     error: '001003'
@@ -325,17 +325,17 @@ drop:
 privileges and visibility:
   - CREATE DATABASE d
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> val
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: SHOW MASKING POLICIES IN SCHEMA d.public, rows: []}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: SHOW MASKING POLICIES IN SCHEMA d.public, rows: []}
   - {sql: DESC MASKING POLICY d.public.mp, error: '002003', sqlstate: '02000', text: Masking policy 'D.PUBLIC.MP' does not exist or not authorized.}
   - {sql: DROP MASKING POLICY d.public.mp, error: '002003', sqlstate: '02000', text: Masking policy 'D.PUBLIC.MP' does not exist or not authorized.}
   - sql: CREATE MASKING POLICY d.public.mine AS (val STRING) RETURNS STRING -> val
     error: '003001'
     sqlstate: '42501'
     text: Insufficient privileges to operate on schema 'PUBLIC'.
-  - {as: R, sql: GRANT CREATE MASKING POLICY ON SCHEMA d.public TO ROLE stranger}
-  - as: STRANGER
+  - {as: R, sql: GRANT CREATE MASKING POLICY ON SCHEMA d.public TO ROLE supplier}
+  - as: SUPPLIER
     sql: CREATE MASKING POLICY d.public.mp AS (val STRING) RETURNS STRING -> val
     error: '003041'
     sqlstate: '42710'
@@ -343,9 +343,9 @@ privileges and visibility:
   - sql: CREATE MASKING POLICY d.public.mine AS (val STRING) RETURNS STRING -> val
     status: Masking policy MINE successfully created.
     effect:
-      - "create MASKING POLICY D.PUBLIC.MINE {owner: 'STRANGER', EXEMPT_OTHER_POLICIES: False, ARGUMENTS: [{name: 'VAL', type: 'VARCHAR(16777216)'}], RETURNS: 'VARCHAR(16777216)', BODY: 'val'}"
-  - {as: R, sql: GRANT APPLY ON MASKING POLICY d.public.mp TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW MASKING POLICIES LIKE 'mp' IN SCHEMA d.public, rows: [{name: MP, owner: R}]}
+      - "create MASKING POLICY D.PUBLIC.MINE {owner: 'SUPPLIER', EXEMPT_OTHER_POLICIES: False, ARGUMENTS: [{name: 'VAL', type: 'VARCHAR(16777216)'}], RETURNS: 'VARCHAR(16777216)', BODY: 'val'}"
+  - {as: R, sql: GRANT APPLY ON MASKING POLICY d.public.mp TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW MASKING POLICIES LIKE 'mp' IN SCHEMA d.public, rows: [{name: MP, owner: R}]}
   - {sql: DESC MASKING POLICY d.public.mp, rows: [{name: MP}]}
   - sql: ALTER MASKING POLICY d.public.mp SET BODY -> '***'
     error: '003001'
@@ -354,13 +354,13 @@ privileges and visibility:
   - {sql: DROP MASKING POLICY d.public.mp, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on masking_policy 'MP'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/desc-masking-policy: APPLY MASKING POLICY on the account
-the right to apply all policies shows and describes them:
+the global APPLY privilege allows SHOW and DESCRIBE:
   - CREATE DATABASE d
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> val
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: ACCOUNTADMIN, sql: GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW MASKING POLICIES IN DATABASE d, rows: [{name: MP}]}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: ACCOUNTADMIN, sql: GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW MASKING POLICIES IN DATABASE d, rows: [{name: MP}]}
   - {sql: DESC MASKING POLICY d.public.mp, rows: [{name: MP, signature: (VAL VARCHAR)}]}
   - sql: ALTER MASKING POLICY d.public.mp SET COMMENT = 'c'
     error: '003001'
@@ -368,7 +368,7 @@ the right to apply all policies shows and describes them:
     text: Insufficient privileges to operate on masking_policy 'MP'.
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy: Enterprise Edition
-the Standard edition has none:
+Standard edition does not support them:
   - {edition: STANDARD}
   - CREATE DATABASE d
   - sql: CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> val
@@ -428,8 +428,8 @@ hostile names and texts:
     sqlstate: '42000'
     text: syntax error line 1 at position 22 unexpected 'select'.
 
-# https://docs.snowflake.com/en/sql-reference/sql/drop-masking-policy: one in use stays
-a policy on a column can't go:
+# https://docs.snowflake.com/en/sql-reference/sql/drop-masking-policy: a policy in use cannot be dropped
+a policy on a column cannot be dropped:
   - CREATE DATABASE d
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> val
   - 'CREATE TABLE t (a STRING WITH MASKING POLICY mp, b STRING)'
@@ -451,7 +451,7 @@ a policy on a column can't go:
   - ALTER TABLE t ALTER COLUMN a UNSET MASKING POLICY
   - {sql: DROP MASKING POLICY mp, status: MP successfully dropped., effect: [drop MASKING POLICY D.PUBLIC.MP]}
 
-# https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy: who owns the policy must be able to read what its body reads
+# https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy: the policy owner needs access to the tables in the body
 a body that reads a table:
   - CREATE DATABASE d
   - 'CREATE TABLE t (who STRING, secret NUMBER)'
@@ -467,17 +467,17 @@ a body that reads a table:
     error: '002003'
     sqlstate: '42S02'
     text: Object 'D.PUBLIC.NOPE' does not exist or not authorized.
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - 'GRANT USAGE, CREATE MASKING POLICY ON SCHEMA d.public TO ROLE stranger'
-  - GRANT REFERENCES ON TABLE t TO ROLE stranger
-  - as: STRANGER
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - 'GRANT USAGE, CREATE MASKING POLICY ON SCHEMA d.public TO ROLE supplier'
+  - GRANT REFERENCES ON TABLE t TO ROLE supplier
+  - as: SUPPLIER
     sql: CREATE MASKING POLICY d.public.mq AS (val STRING) RETURNS STRING -> CASE WHEN EXISTS (SELECT 1 FROM d.public.t) THEN val ELSE '***' END
     error: '003001'
     sqlstate: '42501'
     text: Insufficient privileges to operate on table 'T'.
 
 # https://docs.snowflake.com/en/user-guide/tag-based-masking-policies#parent-database-and-schema
-a schema with a policy that is in use elsewhere can't go:
+a schema with a policy that is in use elsewhere cannot be dropped:
   - CREATE DATABASE d
   - CREATE SCHEMA d.gov
   - CREATE MASKING POLICY d.gov.mp AS (val STRING) RETURNS STRING -> '***'

@@ -25,7 +25,7 @@ create, show and describe:
   - {sql: CREATE NETWORK POLICY f ALLOWED_IP_LIST = () BLOCKED_NETWORK_RULE_LIST = (), effect: ["create NETWORK POLICY F {owner: 'ACCOUNTADMIN'}"]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-policy
-what a list can not hold:
+invalid list entries:
   - CREATE DATABASE d
   - CREATE NETWORK RULE d.public.egress TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('example.com')
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('1.2.3'), error: '001422', sqlstate: '22023', text: for property 'ALLOWED_IP_LIST'}
@@ -119,7 +119,7 @@ filters of show:
   - {sql: SHOW TERSE NETWORK POLICIES, error: '001003', sqlstate: '42000', text: "unexpected 'TERSE'"}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-policy, https://docs.snowflake.com/en/sql-reference/sql/alter-network-policy; seen: mlorek/frostlake SecurityObjectGrantsTest
-rights:
+privileges:
   - {as: R, sql: CREATE NETWORK POLICY np, error: '003001', sqlstate: '42501', text: must have CREATE NETWORK POLICY granted on ACCOUNT FH00001}
   - {as: SECURITYADMIN, sql: CREATE NETWORK POLICY np, status: Network policy NP successfully created.}
   - {sql: GRANT USAGE ON NETWORK POLICY np TO ROLE r, effect: [grant USAGE ON NETWORK POLICY NP TO ROLE R BY SECURITYADMIN]}
@@ -128,17 +128,17 @@ rights:
   - {sql: DESCRIBE NETWORK POLICY np, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on network_policy 'NP'.}
   - {sql: ALTER NETWORK POLICY np SET COMMENT = 'x', error: '003001', sqlstate: '42501', text: OWNERSHIP}
   - {sql: DROP NETWORK POLICY np, error: '003001', sqlstate: '42501', text: OWNERSHIP}
-  - {as: STRANGER, sql: DROP NETWORK POLICY np, error: '002003', sqlstate: '02000', text: Network policy 'NP'}
+  - {as: SUPPLIER, sql: DROP NETWORK POLICY np, error: '002003', sqlstate: '02000', text: Network policy 'NP'}
   - {sql: DROP NETWORK POLICY IF EXISTS np, status: Drop statement executed successfully (NP already dropped).}
-  - {as: SECURITYADMIN, sql: GRANT CREATE NETWORK POLICY ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE NETWORK POLICY np, error: '003041', sqlstate: '42710', text: Network policy 'NP' already exists}
+  - {as: SECURITYADMIN, sql: GRANT CREATE NETWORK POLICY ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE NETWORK POLICY np, error: '003041', sqlstate: '42710', text: Network policy 'NP' already exists}
   - {sql: CREATE NETWORK POLICY mine, status: Network policy MINE successfully created.}
   - {sql: SHOW NETWORK POLICIES, rows: [{name: MINE}]}
   - {as: SECURITYADMIN, sql: GRANT OWNERSHIP ON NETWORK POLICY mine TO ROLE r, status: Statement executed successfully.}
   - {as: R, sql: ALTER NETWORK POLICY mine SET COMMENT = 'x', status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/user-guide/network-rules
-a rule of another role takes a privilege on it:
+using another role's rule requires a privilege on it:
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO ROLE r2
   - GRANT USAGE ON SCHEMA d.public TO ROLE r2

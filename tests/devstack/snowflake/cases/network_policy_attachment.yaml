@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/alter-account; seen: mlorek/frostlake NetworkPolicyTest, SecurityObjectGrantsTest
-to the account:
+attach to the account:
   - {as: SECURITYADMIN, sql: CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('127.0.0.1')}
   - CREATE NETWORK POLICY other ALLOWED_IP_LIST = ('127.0.0.0/8')
   - {sql: SHOW PARAMETERS LIKE 'network_policy' IN ACCOUNT, rows: [{key: NETWORK_POLICY, value: '', default: '', level: '', description: Network policy assigned for the given target., type: STRING}]}
@@ -15,7 +15,7 @@ to the account:
   - {sql: ALTER SESSION SET NETWORK_POLICY = np, error: '001420', sqlstate: '22023', text: invalid property 'NETWORK_POLICY' for 'SESSION'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-user; seen: mlorek/frostlake SecurityObjectGrantsTest
-to a user:
+attach to a user:
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('1.1.1.1')}
   - CREATE NETWORK POLICY "a b" ALLOWED_IP_LIST = ('1.1.1.1')
   - CREATE NETWORK POLICY mine ALLOWED_IP_LIST = ('127.0.0.1')
@@ -35,7 +35,7 @@ to a user:
   - {sql: ALTER USER IF EXISTS nope UNSET NETWORK_POLICY, effect: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-network-policy; seen: snowflakedb/terraform-provider-snowflake docs/guides/unassigning_policies.md
-an attached policy stays:
+an attached policy cannot be dropped:
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('127.0.0.1')}
   - CREATE USER bob NETWORK_POLICY = np
   - {sql: DROP NETWORK POLICY np, error: '001492', sqlstate: '42601',
@@ -51,7 +51,7 @@ an attached policy stays:
   - {sql: DROP NETWORK POLICY q, status: Q successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-policy, https://docs.snowflake.com/en/sql-reference/sql/alter-network-policy; seen: 098506 in the notes of a Terraform exercise
-nobody locks the own session out:
+a session cannot lock itself out:
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY e}
   - {sql: ALTER ACCOUNT SET NETWORK_POLICY = e, error: '098519', sqlstate: '22023', message: Empty network policy E cannot be active.}
   - {sql: ALTER USER u SET NETWORK_POLICY = e, error: '098519', sqlstate: '22023', text: Empty network policy E}
@@ -68,7 +68,7 @@ nobody locks the own session out:
   - {sql: "ALTER NETWORK POLICY np SET ALLOWED_IP_LIST = ('0.0.0.0/0')", status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/user-guide/network-policies
-rules are counted in:
+the lockout check includes network rules:
   - CREATE DATABASE d
   - CREATE NETWORK RULE d.public.here TYPE = IPV4 VALUE_LIST = ('127.0.0.0/8')
   - CREATE NETWORK RULE d.public.link TYPE = AWSVPCEID VALUE_LIST = ('vpce-1')
@@ -84,7 +84,7 @@ rules are counted in:
   - {as: R, sql: DROP NETWORK RULE d.public.link, error: '999999', sqlstate: '99999', text: associated with some network policies}
 
 # https://docs.snowflake.com/en/user-guide/network-policies
-the policy of the session's own user comes before the account's:
+the policy of the session's user overrides the account's:
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY open ALLOWED_IP_LIST = ('127.0.0.1')}
   - CREATE NETWORK POLICY shut ALLOWED_IP_LIST = ('1.2.3.4')
   - GRANT ROLE ACCOUNTADMIN TO USER u
@@ -94,8 +94,8 @@ the policy of the session's own user comes before the account's:
   - {sql: "ALTER NETWORK POLICY shut SET ALLOWED_IP_LIST = ('2.2.2.2')", status: Statement executed successfully.}
   - {sql: "ALTER NETWORK POLICY open SET ALLOWED_IP_LIST = ('2.2.2.2')", error: '098506', sqlstate: '22023', text: network policy OPEN}
 
-# https://docs.snowflake.com/en/sql-reference/sql/create-network-policy: who may activate one
-rights:
+# https://docs.snowflake.com/en/sql-reference/sql/create-network-policy: privileges for activating a policy
+privileges:
   - {as: SECURITYADMIN, sql: CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('127.0.0.1')}
   - {as: R, sql: ALTER ACCOUNT SET NETWORK_POLICY = np, error: '003001', sqlstate: '42501', text: account}
   - {as: SECURITYADMIN, sql: "ALTER ACCOUNT SET NETWORK_POLICY = np TIMEZONE = 'UTC'", error: '003001', sqlstate: '42501', text: account}
@@ -113,7 +113,7 @@ rights:
   - {sql: ALTER USER u UNSET NETWORK_POLICY, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database; seen: snowflakedb/terraform-provider-snowflake docs/resources/database.md
-policies that can not be made can not be attached:
+policies that are not emulated cannot be attached:
   - {as: ACCOUNTADMIN, sql: ALTER ACCOUNT SET PASSWORD POLICY d.s.pp, error: '002003', sqlstate: '02000', text: Password policy 'D.S.PP' does not exist or not authorized.}
   - {sql: ALTER ACCOUNT SET PASSWORD POLICY d.s.pp FORCE, error: '002003', sqlstate: '02000', text: Password policy 'D.S.PP'}
   - {sql: ALTER ACCOUNT SET SESSION POLICY sp, error: '002003', sqlstate: '02000', text: Session policy 'SP'}
@@ -122,4 +122,4 @@ policies that can not be made can not be attached:
   - {sql: ALTER ACCOUNT UNSET SESSION POLICY, error: '999999', sqlstate: '99999', text: Any policy of kind SESSION_POLICY is not attached to ACCOUNT}
   - {sql: ALTER USER u SET PASSWORD POLICY d.s.pp FORCE, error: '002003', sqlstate: '02000', text: Password policy 'D.S.PP'}
   - {sql: ALTER USER u UNSET AUTHENTICATION POLICY, error: '999999', sqlstate: '99999', text: Any policy of kind AUTHENTICATION_POLICY is not attached to USER}
-  - {as: STRANGER, sql: ALTER ACCOUNT SET PASSWORD POLICY d.s.pp, error: '003001', sqlstate: '42501', text: APPLY PASSWORD POLICY}
+  - {as: SUPPLIER, sql: ALTER ACCOUNT SET PASSWORD POLICY d.s.pp, error: '003001', sqlstate: '42501', text: APPLY PASSWORD POLICY}

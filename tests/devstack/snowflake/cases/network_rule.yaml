@@ -14,7 +14,7 @@ create, show and describe:
   - {sql: DESC NETWORK RULE d.public.a, rows: [{name: A}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-rule
-types and modes that go together:
+valid combinations of type and mode:
   - CREATE DATABASE d
   - {sql: CREATE NETWORK RULE a TYPE = IPV4 MODE = INGRESS VALUE_LIST = ('47.88.25.32/27'), status: Network rule A successfully created.}
   - {sql: CREATE NETWORK RULE b TYPE = AWSVPCEID MODE = INTERNAL_STAGE VALUE_LIST = ('vpce-123abc3420c1931'), status: Network rule B successfully created.}
@@ -30,7 +30,7 @@ types and modes that go together:
   - {sql: SHOW NETWORK RULES LIKE 'g', rows: [{type: HOST_PORT, mode: EGRESS, entries_in_valuelist: 6}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-rule; seen: mlorek/frostlake NetworkRuleTest
-what does not go together:
+invalid combinations:
   - CREATE DATABASE d
   - {sql: CREATE NETWORK RULE a TYPE = IPV4 MODE = EGRESS, error: '999999', sqlstate: '99999', text: The network rule mode EGRESS is not supported by the network rule type IPV4.}
   - {sql: CREATE NETWORK RULE a TYPE = HOST_PORT VALUE_LIST = ('example.com'), error: '999999', sqlstate: '99999', text: The network rule mode INGRESS is not supported by the network rule type HOST_PORT.}
@@ -49,7 +49,7 @@ what does not go together:
   - {sql: SHOW NETWORK RULES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-rule; seen: mlorek/frostlake SecurityObjectGrantsTest
-values that are none of the type:
+values that are invalid for the type:
   - CREATE DATABASE d
   - {sql: CREATE NETWORK RULE a TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('localhost'), error: '001435', sqlstate: '22023',
      message: "SQL compilation error:\ninvalid value '[localhost]' for property 'VALUE_LIST', Reason: One or more values might be an unresolvable host name. Verify all hosts are resolvable, or use a wildcard pattern."}
@@ -114,7 +114,7 @@ drop:
   - {as: R, sql: DROP NETWORK RULE d.public.a, status: A successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-network-rules; seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/errors_integration_test.go
-where show looks:
+scopes of show:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
   - CREATE NETWORK RULE d.public.p1 TYPE = IPV4
@@ -131,7 +131,7 @@ where show looks:
   - {sql: SHOW NETWORK RULES HISTORY, error: '001003', sqlstate: '42000', text: "unexpected 'HISTORY'"}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-network-rule; seen: mlorek/frostlake SecurityObjectGrantsTest
-rights:
+privileges:
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO ROLE r2
   - GRANT USAGE ON SCHEMA d.public TO ROLE r2

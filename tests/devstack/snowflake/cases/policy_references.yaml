@@ -29,7 +29,7 @@ by table and by policy:
   - {sql: SELECT REF_ENTITY_NAME FROM TABLE(INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => 'mp')), rows: []}
 
 # https://docs.snowflake.com/en/user-guide/tag-based-masking-policies#tag-and-policy-discovery
-policies that tags bring:
+policies applied through tags:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {as: ACCOUNTADMIN, sql: GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE r}
@@ -87,17 +87,17 @@ a conditional policy on a tag finds its columns by name:
       - {REF_ENTITY_NAME: MISTYPED, REF_COLUMN_NAME: A, POLICY_STATUS: COLUMN_DATATYPE_MISMATCH_FOR_SECONDARY_ARG}
 
 # https://docs.snowflake.com/en/sql-reference/functions/policy_references#usage-notes
-who may know where policies are:
+privileges for listing references:
   - CREATE DATABASE d
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> '***'
   - CREATE TABLE t (a STRING WITH MASKING POLICY mp)
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - 'GRANT USAGE, CREATE TABLE ON SCHEMA d.public TO ROLE stranger'
-  - GRANT SELECT ON TABLE t TO ROLE stranger
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - 'GRANT USAGE, CREATE TABLE ON SCHEMA d.public TO ROLE supplier'
+  - GRANT SELECT ON TABLE t TO ROLE supplier
   - CREATE WAREHOUSE w
-  - GRANT USAGE ON WAREHOUSE w TO ROLE stranger
+  - GRANT USAGE ON WAREHOUSE w TO ROLE supplier
   - {sql: SELECT REF_ENTITY_NAME FROM TABLE(INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => 'mp')), rows: [{REF_ENTITY_NAME: T}]}
-  - as: STRANGER
+  - as: SUPPLIER
     sql: SELECT REF_ENTITY_NAME FROM TABLE(d.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => 'd.public.mp'))
     error: '000606'
     sqlstate: '57P03'
@@ -111,8 +111,8 @@ who may know where policies are:
     error: '999999'
     sqlstate: '99999'
     text: Insufficient privileges to view policies on TABLE 'D.PUBLIC.T'.
-  - {as: R, sql: GRANT APPLY ON MASKING POLICY d.public.mp TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE TABLE d.public.mine (a STRING WITH MASKING POLICY d.public.mp)}
+  - {as: R, sql: GRANT APPLY ON MASKING POLICY d.public.mp TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE TABLE d.public.mine (a STRING WITH MASKING POLICY d.public.mp)}
   - USE WAREHOUSE w
   - {sql: SELECT REF_ENTITY_NAME FROM TABLE(d.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => 'd.public.mp')), rows: [{REF_ENTITY_NAME: MINE}]}
   - sql: "SELECT REF_ENTITY_NAME FROM TABLE(d.INFORMATION_SCHEMA.POLICY_REFERENCES(REF_ENTITY_NAME => 'd.public.t', REF_ENTITY_DOMAIN => 'TABLE'))"
@@ -121,7 +121,7 @@ who may know where policies are:
     text: Insufficient privileges to view policies on TABLE 'D.PUBLIC.T'.
 
 # https://docs.snowflake.com/en/sql-reference/functions/policy_references
-how the function is called:
+call syntax:
   - CREATE DATABASE d
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> '***'
   - CREATE TABLE t (a STRING)
@@ -201,7 +201,7 @@ how the function is called:
     text: Network policy 'NP' does not exist or not authorized.
 
 # https://docs.snowflake.com/en/sql-reference/functions/policy_references: for network policy objects only
-network policies by policy and by holder:
+network policies by policy and by entity:
   - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
   - CREATE WAREHOUSE w
   - CREATE NETWORK POLICY np ALLOWED_IP_LIST = ('0.0.0.0/0')
@@ -220,7 +220,7 @@ network policies by policy and by holder:
   - {sql: "SELECT POLICY_NAME FROM TABLE(INFORMATION_SCHEMA.POLICY_REFERENCES(REF_ENTITY_NAME => 'U', REF_ENTITY_DOMAIN => 'USER'))", rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table
-policies that the seed provides are set, replaced by force alone, and shown:
+seeded policies can be set and shown, and replacing them requires FORCE:
   - {provided: {AGGREGATION POLICY: [g.s.a, g.s.b], PROJECTION POLICY: [g.s.p]}}
   - CREATE WAREHOUSE w
   - CREATE DATABASE d

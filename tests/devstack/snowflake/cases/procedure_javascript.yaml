@@ -18,7 +18,7 @@ create and describe:
   - {sql: SHOW PROCEDURES, rows: [{arguments: AREA(DEFAULT FLOAT) RETURN FLOAT, description: c}, {arguments: MY_PI() RETURN FLOAT}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-what JavaScript has not:
+features that JavaScript does not support:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p(n INT) RETURNS VARCHAR LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', message: "Language JAVASCRIPT does not support type 'NUMBER(38,0)' for argument or return type."}
   - {sql: CREATE PROCEDURE p() RETURNS TIME LANGUAGE JAVASCRIPT AS 'return 1', error: '999999', sqlstate: '99999', text: "does not support type 'TIME(9)'"}

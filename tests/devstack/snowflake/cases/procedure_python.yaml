@@ -27,7 +27,7 @@ create, show and describe:
   - {sql: SHOW PROCEDURES, rows: [{arguments: P(VARCHAR) RETURN VARCHAR, description: c, secrets: null}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-what a Python procedure can't be without:
+required properties:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' AS 'x', error: '391531', sqlstate: '42601', message: "SQL compilation error:\nAn active warehouse is required for creating Python stored procedures."}
   - CREATE WAREHOUSE w
@@ -44,7 +44,7 @@ what a Python procedure can't be without:
   - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' EXTERNAL_ACCESS_INTEGRATIONS = (e) AS 'x', error: '002003', sqlstate: '02000', text: Integration 'E'}
 
 # seen: mlorek/frostlake RoutineBodyCompilationTest.java
-a body is not compiled before it is called:
+the body is not compiled on create:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE PROCEDURE p() RETURNS VARCHAR LANGUAGE PYTHON RUNTIME_VERSION = '3.12' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'go' AS 'not Python at all', status: Procedure P successfully created.}

@@ -1,4 +1,4 @@
-# Procedures in Snowflake Scripting, and what procedures of every language share.
+# Procedures in Snowflake Scripting, and behavior common to procedures of all languages.
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-user-procedures
 create and show:
@@ -39,7 +39,7 @@ describe has no rows about null handling and volatility:
   - {sql: SHOW PROCEDURES, rows: [{arguments: 'P(NUMBER, DEFAULT VARCHAR) RETURN NUMBER', min_num_arguments: 1, max_num_arguments: 2, description: c}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-the language is SQL unless it is said:
+the default language is SQL:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p() RETURNS INT AS 'BEGIN RETURN 1; END', status: Procedure P successfully created.}
   - {sql: DESCRIBE PROCEDURE p(), rows: [{}, {value: 'NUMBER(38,0)'}, {value: SQL}, {value: OWNER}, {}]}
@@ -48,7 +48,7 @@ the language is SQL unless it is said:
   - {sql: CREATE PROCEDURE q() RETURNS INT LANGUAGE LUA AS 'x', error: '001003', sqlstate: '42000', text: unexpected 'LUA'}
 
 # https://docs.snowflake.com/en/developer-guide/snowflake-scripting/blocks
-a block may stand without quotes:
+a block needs no quotes:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p(x INT) RETURNS INT LANGUAGE SQL AS BEGIN LET y := x + 1; RETURN y; END, status: Procedure P successfully created.}
   - {sql: DESCRIBE PROCEDURE p(INT), rows: [{}, {}, {}, {}, {property: body, value: 'BEGIN LET y := x + 1; RETURN y; END'}]}
@@ -58,7 +58,7 @@ a block may stand without quotes:
   - {sql: CALL p(1), error: '000002', sqlstate: 0A000, message: Unsupported feature 'CALL'.}
 
 # seen: mlorek/frostlake RoutineBodyCompilationTest.java
-a body has to be a block:
+the body must be a block:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p() RETURNS VARCHAR LANGUAGE SQL AS 'SELECT 1 + 1', error: '001003', sqlstate: '42000', text: unexpected 'SELECT'}
   - {sql: CREATE PROCEDURE p() RETURNS VARCHAR LANGUAGE SQL AS '', error: '001003', sqlstate: '42000', text: unexpected '<EOF>'}
@@ -71,7 +71,7 @@ a body has to be a block:
   - {sql: DESCRIBE PROCEDURE q(), rows: [{}, {}, {}, {}, {value: BEGIN EXECUTE IMMEDIATE $$SELECT 1$$; RETURN 'x'; END}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-what a table is returned as:
+table return types:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p() RETURNS TABLE () LANGUAGE SQL AS 'BEGIN RETURN TABLE(r); END', status: Procedure P successfully created.}
   - {sql: DESCRIBE PROCEDURE p(), rows: [{}, {value: TABLE ()}, {}, {}, {}]}
@@ -92,7 +92,7 @@ output arguments:
   - {sql: CREATE PROCEDURE q(a OUT FLOAT) RETURNS FLOAT LANGUAGE JAVASCRIPT AS 'return 1', error: '000002', sqlstate: 0A000, message: Unsupported feature 'output arguments of a JAVASCRIPT procedure'.}
 
 # https://docs.snowflake.com/en/developer-guide/udf-stored-procedure-naming-conventions
-procedures of one name are told apart by the types of their arguments:
+procedures are overloaded by argument types:
   - CREATE DATABASE d
   - CREATE PROCEDURE p(a INT) RETURNS INT AS 'BEGIN RETURN 1; END'
   - {sql: CREATE PROCEDURE p(a VARCHAR) RETURNS INT AS 'BEGIN RETURN 2; END', status: Procedure P successfully created.}
@@ -108,7 +108,7 @@ procedures of one name are told apart by the types of their arguments:
   - {sql: UNDROP PROCEDURE p(TEXT), error: '001003', sqlstate: '42000', text: unexpected 'PROCEDURE'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE IF NOT EXISTS p() RETURNS INT AS 'BEGIN RETURN 1; END', error: '001003', sqlstate: '42000', text: unexpected}
   - {sql: CREATE PROCEDURE p() RETURNS INT MEMOIZABLE AS 'BEGIN RETURN 1; END', error: '001003', sqlstate: '42000', text: unexpected 'AS'}
@@ -150,10 +150,10 @@ alter:
 replace and redefine:
   - CREATE DATABASE d
   - CREATE PROCEDURE p(a INT) RETURNS INT EXECUTE AS CALLER AS 'BEGIN RETURN 1; END'
-  - GRANT USAGE ON PROCEDURE p(INT) TO ROLE stranger
+  - GRANT USAGE ON PROCEDURE p(INT) TO ROLE supplier
   - {sql: CREATE OR REPLACE PROCEDURE p(b INT) COPY GRANTS RETURNS FLOAT AS 'BEGIN RETURN 2; END', status: Procedure P successfully created.}
   - {sql: DESCRIBE PROCEDURE p(INT), rows: [{value: (B NUMBER)}, {value: FLOAT}, {}, {value: OWNER}, {value: BEGIN RETURN 2; END}]}
-  - {sql: SHOW GRANTS ON PROCEDURE p(INT), rows: [{privilege: OWNERSHIP, grantee_name: R}, {privilege: USAGE, grantee_name: STRANGER}]}
+  - {sql: SHOW GRANTS ON PROCEDURE p(INT), rows: [{privilege: OWNERSHIP, grantee_name: R}, {privilege: USAGE, grantee_name: SUPPLIER}]}
   - sql: CREATE OR ALTER PROCEDURE p(b INT) RETURNS VARCHAR EXECUTE AS CALLER AS 'BEGIN RETURN 3; END'
     effect: ["alter PROCEDURE D.PUBLIC.P(NUMBER) {EXECUTE_AS: 'OWNER' -> 'CALLER', BODY: 'BEGIN RETURN 2; END' -> 'BEGIN RETURN 3; END', RETURNS: {type: 'FLOAT'} -> {type: 'VARCHAR'}}"]
   - {sql: SHOW GRANTS ON PROCEDURE p(INT), rows: [{privilege: OWNERSHIP}, {privilege: USAGE}]}
@@ -162,46 +162,46 @@ replace and redefine:
   - {sql: CREATE OR ALTER PROCEDURE p(b INT) COPY GRANTS RETURNS VARCHAR AS 'BEGIN RETURN 3; END', error: '000002', sqlstate: 0A000, text: COPY GRANTS}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_08_bundle
-since the bundle of 2026_08 grants are copied unless they are to be ignored:
+with bundle 2026_08, grants are copied unless IGNORE GRANTS is given:
   - bundles: {'2026_08': true}
   - CREATE DATABASE d
   - CREATE PROCEDURE p() RETURNS INT AS 'BEGIN RETURN 1; END'
-  - GRANT USAGE ON PROCEDURE p() TO ROLE stranger
+  - GRANT USAGE ON PROCEDURE p() TO ROLE supplier
   - CREATE OR REPLACE PROCEDURE p() RETURNS INT AS 'BEGIN RETURN 2; END'
   - {sql: SHOW GRANTS ON PROCEDURE p(), rows: [{privilege: OWNERSHIP}, {privilege: USAGE}]}
   - {sql: CREATE OR REPLACE PROCEDURE p() IGNORE GRANTS RETURNS INT AS 'BEGIN RETURN 3; END', status: Procedure P successfully created.}
   - {sql: SHOW GRANTS ON PROCEDURE p(), rows: [{privilege: OWNERSHIP}]}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-privileges
-who may do what:
+required privileges:
   - CREATE DATABASE d
   - CREATE PROCEDURE p() RETURNS INT AS 'BEGIN RETURN 1; END'
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: SHOW PROCEDURES IN DATABASE d, rows: []}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: SHOW PROCEDURES IN DATABASE d, rows: []}
   - {sql: DESCRIBE PROCEDURE d.public.p(), error: '002003', sqlstate: '02000', text: Procedure 'D.PUBLIC.P()' does not exist or not authorized.}
-  - {sql: CREATE PROCEDURE d.public.q() RETURNS INT AS 'BEGIN RETURN 1; END', error: '003001', sqlstate: '42501', text: STRANGER must have CREATE PROCEDURE granted on SCHEMA D.PUBLIC.}
-  - {as: R, sql: GRANT USAGE ON PROCEDURE d.public.p() TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW PROCEDURES IN DATABASE d, rows: [{name: P}]}
+  - {sql: CREATE PROCEDURE d.public.q() RETURNS INT AS 'BEGIN RETURN 1; END', error: '003001', sqlstate: '42501', text: SUPPLIER must have CREATE PROCEDURE granted on SCHEMA D.PUBLIC.}
+  - {as: R, sql: GRANT USAGE ON PROCEDURE d.public.p() TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW PROCEDURES IN DATABASE d, rows: [{name: P}]}
   - {sql: DESCRIBE PROCEDURE d.public.p(), rows: [{}, {}, {}, {}, {value: BEGIN RETURN 1; END}]}
   - {sql: ALTER PROCEDURE d.public.p() EXECUTE AS CALLER, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on procedure}
   - {sql: DROP PROCEDURE d.public.p(), error: '003001', sqlstate: '42501', text: OWNERSHIP}
   - {as: R, sql: CREATE OR REPLACE SECURE PROCEDURE d.public.p() COPY GRANTS RETURNS INT AS 'BEGIN RETURN 1; END'}
-  - {as: STRANGER, sql: DESCRIBE PROCEDURE d.public.p(), rows: [{}, {}, {}, {value: OWNER}, {property: body, value: null}]}
+  - {as: SUPPLIER, sql: DESCRIBE PROCEDURE d.public.p(), rows: [{}, {}, {}, {value: OWNER}, {property: body, value: null}]}
   - {sql: SHOW PROCEDURES IN DATABASE d, rows: [{is_secure: 'Y'}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-procedure
-a temporary procedure takes no privilege on the schema:
+a temporary procedure requires no privilege on the schema:
   - CREATE DATABASE d
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: CREATE TEMPORARY PROCEDURE d.public.p() RETURNS INT AS 'BEGIN RETURN 1; END', status: Procedure P successfully created.}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: CREATE TEMPORARY PROCEDURE d.public.p() RETURNS INT AS 'BEGIN RETURN 1; END', status: Procedure P successfully created.}
   - {sql: SHOW PROCEDURES IN DATABASE d, rows: [{name: P}]}
   - {sql: CREATE TEMP PROCEDURE d.public.p() RETURNS INT AS 'BEGIN RETURN 1; END', error: '002002', sqlstate: '42710', text: Object 'P' already exists.}
   - {sql: DROP PROCEDURE d.public.p(), status: P successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/identifiers-syntax
-names and texts of every kind:
+special characters in names and strings:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE "p;--""é"("a b" INT) RETURNS INT COMMENT = '\\''$$' AS 'BEGIN RETURN "a b"; /* '' */ END', status: 'Procedure p;--"é successfully created.'}
   - {sql: SHOW PROCEDURES, rows: [{name: 'p;--"é', arguments: 'p;--"é(NUMBER) RETURN NUMBER', description: '\''$$'}]}

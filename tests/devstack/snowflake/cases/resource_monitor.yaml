@@ -93,7 +93,7 @@ alter:
   - {sql: COMMENT ON RESOURCE MONITOR rm IS 'c', error: '001420', sqlstate: '22023', text: COMMENT}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-resource-monitor; seen: snowflakedb/terraform-provider-snowflake pkg/testacc/resource_resource_monitor_acceptance_test.go
-whom it notifies:
+notified users:
   - {as: ACCOUNTADMIN, sql: CREATE USER "Jane Smith" EMAIL = 'j@example.com'}
   - CREATE USER jdoe EMAIL = 'd@example.com'
   - CREATE USER mute
@@ -116,7 +116,7 @@ whom it notifies:
   - {sql: 'ALTER RESOURCE MONITOR rm SET NOTIFY_USERS = (a, b, c, d, john, "Jane Smith")', status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-resource-monitor, https://docs.snowflake.com/en/sql-reference/sql/alter-account
-what it watches:
+monitored warehouses and account:
   - {as: ACCOUNTADMIN, sql: CREATE RESOURCE MONITOR rm WITH CREDIT_QUOTA = 100}
   - CREATE WAREHOUSE w RESOURCE_MONITOR = rm
   - {sql: SHOW RESOURCE MONITORS, rows: [{level: WAREHOUSE}]}
@@ -133,7 +133,7 @@ what it watches:
   - {as: SYSADMIN, sql: ALTER ACCOUNT SET RESOURCE_MONITOR = rm, error: '003001', sqlstate: '42501', text: account}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-resource-monitor
-a dropped or replaced one lets go of its warehouses:
+dropping or replacing a monitor unassigns its warehouses:
   - {as: ACCOUNTADMIN, sql: CREATE RESOURCE MONITOR rm}
   - CREATE WAREHOUSE w RESOURCE_MONITOR = rm
   - {sql: DROP RESOURCE MONITOR rm, status: RM successfully dropped., effect: ["alter WAREHOUSE W {RESOURCE_MONITOR: 'RM' -> None}", drop RESOURCE MONITOR RM]}
@@ -150,12 +150,12 @@ a dropped or replaced one lets go of its warehouses:
   - {sql: CREATE OR REPLACE RESOURCE MONITOR IF NOT EXISTS rm, error: '999999', sqlstate: '0A000', text: incompatible}
 
 # https://docs.snowflake.com/en/user-guide/resource-monitors
-rights:
+privileges:
   - {as: SYSADMIN, sql: CREATE RESOURCE MONITOR rm, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on account}
   - {as: ACCOUNTADMIN, sql: CREATE RESOURCE MONITOR rm}
   - {sql: 'GRANT MONITOR ON RESOURCE MONITOR rm TO ROLE r', status: Statement executed successfully.}
   - {sql: GRANT USAGE ON RESOURCE MONITOR rm TO ROLE r, error: '003008', text: "Invalid object type 'RESOURCE_MONITOR' for privilege 'USAGE'"}
-  - {as: STRANGER, sql: SHOW RESOURCE MONITORS, rows: []}
+  - {as: SUPPLIER, sql: SHOW RESOURCE MONITORS, rows: []}
   - {sql: ALTER RESOURCE MONITOR rm SET CREDIT_QUOTA = 1, error: '002003', sqlstate: '02000', text: at least one privilege granted on RESOURCE MONITOR RM}
   - {as: R, sql: SHOW RESOURCE MONITORS, rows: [{name: RM}]}
   - {sql: ALTER RESOURCE MONITOR rm SET CREDIT_QUOTA = 1, error: '003001', sqlstate: '42501', text: must have MODIFY granted on RESOURCE MONITOR RM}

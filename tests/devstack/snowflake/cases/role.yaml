@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-role
-create makes the owner the primary role, and grants the role to nobody:
+create sets the primary role as owner and does not grant the new role:
   - {as: USERADMIN, sql: CREATE ROLE analyst COMMENT = 'it''s', status: Role ANALYST successfully created.}
   - sql: SHOW ROLES LIKE 'analyst'
     columns: [created_on, name, is_default, is_current, is_inherited, assigned_to_users, granted_to_roles, granted_roles,
@@ -11,11 +11,11 @@ create makes the owner the primary role, and grants the role to nobody:
   - {sql: SHOW GRANTS ON ROLE analyst, rows: [{privilege: OWNERSHIP, granted_on: ROLE, name: ANALYST, grantee_name: USERADMIN}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-roles
-who holds what:
+grantees and granted roles:
   - {as: SECURITYADMIN, sql: CREATE ROLE "an.alyst", status: Role an.alyst successfully created.}
   - {sql: GRANT ROLE "an.alyst" TO USER u, effect: ['grant USAGE ON ROLE "an.alyst" TO USER U BY SECURITYADMIN']}
   - {sql: GRANT ROLE "an.alyst" TO ROLE r, effect: ['grant USAGE ON ROLE "an.alyst" TO ROLE R BY SECURITYADMIN']}
-  - {sql: GRANT ROLE stranger TO ROLE "an.alyst", effect: ['grant USAGE ON ROLE STRANGER TO ROLE "an.alyst" BY USERADMIN']}
+  - {sql: GRANT ROLE supplier TO ROLE "an.alyst", effect: ['grant USAGE ON ROLE SUPPLIER TO ROLE "an.alyst" BY USERADMIN']}
   - sql: SHOW ROLES
     as: R
     user: U
@@ -23,11 +23,11 @@ who holds what:
       - {name: PUBLIC, is_default: N, is_current: N, is_inherited: Y, owner: ''}
       - {name: R, is_default: Y, is_current: Y, is_inherited: N, assigned_to_users: 1, granted_to_roles: 1, granted_roles: 1}
       - {name: R2, is_inherited: N}
-      - {name: STRANGER, is_inherited: Y, granted_to_roles: 1}
+      - {name: SUPPLIER, is_inherited: Y, granted_to_roles: 1}
       - {name: an.alyst, is_inherited: Y, assigned_to_users: 1, granted_to_roles: 1, granted_roles: 1, owner: SECURITYADMIN}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-role
-a taken name:
+the name already exists:
   - {as: USERADMIN, sql: CREATE ROLE a COMMENT = 'c', effect: ["create ROLE A {owner: 'USERADMIN', COMMENT: 'c'}"]}
   - {sql: CREATE ROLE a, error: '002002', sqlstate: '42710', text: Object 'A' already exists.}
   - {sql: CREATE ROLE IF NOT EXISTS a, status: 'A already exists, statement succeeded.'}
@@ -41,9 +41,9 @@ a taken name:
   - {sql: SHOW ROLES LIKE 'b', rows: [{comment: new, owner: USERADMIN}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-role#access-control-requirements
-create takes the privilege of the primary role:
+create requires the privilege on the primary role:
   - {as: R, sql: CREATE ROLE a, error: '003001', sqlstate: '42501', text: 'Your primary role R must have CREATE ROLE granted on ACCOUNT'}
-  - {sql: CREATE ROLE IF NOT EXISTS stranger, error: '003001', sqlstate: '42501'}
+  - {sql: CREATE ROLE IF NOT EXISTS supplier, error: '003001', sqlstate: '42501'}
   - {as: ACCOUNTADMIN, sql: GRANT CREATE ROLE ON ACCOUNT TO ROLE r}
   - {as: R, sql: CREATE ROLE a}
   - {sql: SHOW ROLES LIKE 'a', rows: [{owner: R}]}
@@ -65,7 +65,7 @@ set, unset and rename:
   - {as: R2, sql: ALTER ROLE "b" RENAME TO a, error: '003001', sqlstate: '42501', text: CREATE ROLE}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-role
-what the grammar does not have:
+invalid syntax is rejected:
   - {as: USERADMIN, sql: CREATE ROLE a COLOUR = 'red', error: '001420', sqlstate: '22023', text: invalid property 'COLOUR' for 'ROLE'}
   - {sql: CREATE ROLE a COMMENT = 7, error: '001008', sqlstate: '22023', text: 'invalid value [7] for parameter ''COMMENT'''}
   - {sql: CREATE ROLE a COMMENT = 'c' COMMENT = 'd', error: '999999', text: duplicate property 'COMMENT'}
@@ -96,7 +96,7 @@ filters:
     rows: [{name: ABC, is_default: N, is_current: N, is_inherited: N, is_from_organization_user_group: false}]
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-roles#usage-notes
-who sees a role:
+visibility:
   - {as: USERADMIN, sql: CREATE ROLE a}
   - {as: R, sql: SHOW ROLES, rows: [{name: PUBLIC}, {name: R}]}
   - {sql: ALTER ROLE a SET COMMENT = 'c', error: '002003', sqlstate: '02000'}
@@ -109,14 +109,14 @@ who sees a role:
   - {as: R, sql: SHOW ROLES LIKE 'a', rows: [{name: A}]}
   - {sql: DROP ROLE a, error: '003001', sqlstate: '42501'}
   - {sql: DROP ROLE IF EXISTS a, error: '003001', sqlstate: '42501'}
-  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW ROLES LIKE 'a', rows: [{name: A}]}
+  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW ROLES LIKE 'a', rows: [{name: A}]}
   - {as: ACCOUNTADMIN, sql: GRANT MANAGE GRANTS ON ACCOUNT TO ROLE r2}
   - {as: R2, sql: SHOW ROLES LIKE 'a', rows: [{name: A}]}
   - {sql: DROP ROLE a, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-role#usage-notes
-the current primary role is not dropped:
+the current primary role cannot be dropped:
   - {as: USERADMIN, sql: CREATE ROLE a}
   - {as: SECURITYADMIN, sql: GRANT CREATE ROLE ON ACCOUNT TO ROLE a}
   - GRANT OWNERSHIP ON ROLE a TO ROLE a
@@ -124,7 +124,7 @@ the current primary role is not dropped:
   - {sql: CREATE OR REPLACE ROLE a, error: '999999', text: Cannot drop role A as it is the current primary role.}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-overview#system-defined-roles
-system roles are neither dropped nor altered:
+system roles cannot be dropped or altered:
   - {as: ACCOUNTADMIN, sql: DROP ROLE sysadmin, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on role 'SYSADMIN'."}
   - {sql: DROP ROLE public, error: '003001', sqlstate: '42501'}
   - {sql: ALTER ROLE sysadmin SET COMMENT = 'c', error: '003001', sqlstate: '42501'}
@@ -132,7 +132,7 @@ system roles are neither dropped nor altered:
   - {sql: CREATE OR REPLACE ROLE sysadmin, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-role#usage-notes
-what a dropped role owned falls to the role that drops it:
+the objects of a dropped role are transferred to the dropping role:
   - {as: ACCOUNTADMIN, sql: GRANT CREATE ROLE ON ACCOUNT TO ROLE r}
   - {as: R, sql: CREATE ROLE a}
   - GRANT ROLE a TO USER u
@@ -149,22 +149,22 @@ what a dropped role owned falls to the role that drops it:
   - {as: R, user: U, sql: USE ROLE a, error: '002043', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-role#usage-notes
-a dropped role takes its grants along, also those that it made and those that are to come:
+drop removes the role's grants, including future grants and those it granted:
   - {as: ACCOUNTADMIN, sql: 'GRANT CREATE ROLE ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE ROLE a}
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO ROLE a WITH GRANT OPTION
-  - GRANT ROLE a TO ROLE stranger
-  - {as: A, sql: GRANT USAGE ON DATABASE d TO ROLE stranger}
+  - GRANT ROLE a TO ROLE supplier
+  - {as: A, sql: GRANT USAGE ON DATABASE d TO ROLE supplier}
   - {as: SECURITYADMIN, sql: GRANT USAGE ON FUTURE SCHEMAS IN DATABASE d TO ROLE a}
-  - {sql: SHOW GRANTS TO ROLE stranger, rows: [{granted_on: DATABASE, granted_by: A}, {granted_on: ROLE, name: A}]}
+  - {sql: SHOW GRANTS TO ROLE supplier, rows: [{granted_on: DATABASE, granted_by: A}, {granted_on: ROLE, name: A}]}
   - {as: R, sql: DROP ROLE a, status: A successfully dropped.}
-  - {as: SECURITYADMIN, sql: SHOW GRANTS TO ROLE stranger, rows: []}
+  - {as: SECURITYADMIN, sql: SHOW GRANTS TO ROLE supplier, rows: []}
   - {sql: SHOW GRANTS ON DATABASE d, rows: [{privilege: OWNERSHIP, grantee_name: R}]}
   - {sql: SHOW FUTURE GRANTS IN DATABASE d, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-role#usage-notes
-a role that owns a shared database stays:
+a role that owns a shared database cannot be dropped:
   - {as: ACCOUNTADMIN, sql: CREATE ROLE a}
   - CREATE DATABASE d
   - CREATE SHARE s
@@ -173,7 +173,7 @@ a role that owns a shared database stays:
   - {sql: DROP ROLE a, error: '999999', text: Cannot drop role A as it owns the shared database D.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-role
-a replaced role is a new one without grants:
+a replaced role has no grants:
   - {as: SECURITYADMIN, sql: CREATE ROLE a}
   - GRANT ROLE a TO ROLE r
   - {sql: CREATE OR REPLACE ROLE a, status: Role A successfully created.}

@@ -21,7 +21,7 @@ create with every clause:
       - {name: RAP, signature: (EMPL_ID VARCHAR), return_type: BOOLEAN, body: CASE WHEN 'it_admin' = CURRENT_ROLE() THEN TRUE ELSE FALSE END}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/row_access_policies_gen_integration_test.go
-what DESCRIBE prints of types:
+DESCRIBE output of types:
   - CREATE DATABASE d
   - 'CREATE ROW ACCESS POLICY rap AS (A NUMBER(2, 0), B DECIMAL, C INTEGER, D FLOAT, E DOUBLE, F VARCHAR(100), G CHAR, H STRING, J BINARY, L BOOLEAN, M DATE, N DATETIME, O TIME, R TIMESTAMP_LTZ, T TIMESTAMP_TZ, U VARIANT, V OBJECT, W ARRAY, X GEOGRAPHY, Y GEOMETRY, Z VECTOR(INT, 16)) RETURNS BOOLEAN -> true'
   - sql: DESC ROW ACCESS POLICY rap
@@ -31,7 +31,7 @@ what DESCRIBE prints of types:
   - {sql: DESC ROW ACCESS POLICY odd, rows: [{name: ODD, signature: '(a b VARCHAR, c"d VARCHAR)', return_type: BOOLEAN, body: '"a b" = "c""d"'}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy
-what a body may be:
+valid bodies:
   - CREATE DATABASE d
   - sql: "CREATE ROW ACCESS POLICY a AS (v VARCHAR) RETURNS BOOLEAN -> CURRENT_ROLE() = 'R' OR v IN ('x', 'y')"
     status: Row access policy A successfully created.
@@ -56,7 +56,7 @@ what a body may be:
   - {sql: DESC ROW ACCESS POLICY f, rows: [{signature: (V BOOLEAN), return_type: BOOLEAN, body: v}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy
-what a body may not be:
+invalid bodies:
   - CREATE DATABASE d
   - sql: CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS BOOLEAN -> other = 'x'
     error: '000904'
@@ -92,7 +92,7 @@ what a body may not be:
     text: syntax error line 1 at position 62 unexpected '<EOF>'.
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - sql: CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS VARCHAR -> v
     error: '999999'
@@ -192,7 +192,7 @@ create or alter:
     text: 'invalid value [5] for parameter ''COMMENT'''
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy
-replacing loses grants and makes a new object:
+replacing loses grants and creates a new object:
   - CREATE DATABASE d
   - CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
   - {sql: GRANT APPLY ON ROW ACCESS POLICY rap TO ROLE r2, effect: [grant APPLY ON ROW ACCESS POLICY D.PUBLIC.RAP TO ROLE R2 BY R]}
@@ -245,9 +245,9 @@ drop:
 privileges and visibility:
   - CREATE DATABASE d
   - CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - 'GRANT USAGE, CREATE ROW ACCESS POLICY ON SCHEMA d.public TO ROLE stranger'
-  - {as: STRANGER, sql: SHOW ROW ACCESS POLICIES IN SCHEMA d.public, rows: []}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - 'GRANT USAGE, CREATE ROW ACCESS POLICY ON SCHEMA d.public TO ROLE supplier'
+  - {as: SUPPLIER, sql: SHOW ROW ACCESS POLICIES IN SCHEMA d.public, rows: []}
   - sql: DESC ROW ACCESS POLICY d.public.rap
     error: '002003'
     sqlstate: '02000'
@@ -259,9 +259,9 @@ privileges and visibility:
   - sql: CREATE ROW ACCESS POLICY d.public.mine AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
     status: Row access policy MINE successfully created.
     effect:
-      - "create ROW ACCESS POLICY D.PUBLIC.MINE {owner: 'STRANGER', ARGUMENTS: [{name: 'V', type: 'VARCHAR(16777216)'}], RETURNS: 'BOOLEAN', BODY: 'TRUE'}"
-  - {as: R, sql: GRANT APPLY ON ROW ACCESS POLICY d.public.rap TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW ROW ACCESS POLICIES IN SCHEMA d.public, rows: [{name: MINE, owner: STRANGER}, {name: RAP, owner: R}]}
+      - "create ROW ACCESS POLICY D.PUBLIC.MINE {owner: 'SUPPLIER', ARGUMENTS: [{name: 'V', type: 'VARCHAR(16777216)'}], RETURNS: 'BOOLEAN', BODY: 'TRUE'}"
+  - {as: R, sql: GRANT APPLY ON ROW ACCESS POLICY d.public.rap TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW ROW ACCESS POLICIES IN SCHEMA d.public, rows: [{name: MINE, owner: SUPPLIER}, {name: RAP, owner: R}]}
   - {sql: DESC ROW ACCESS POLICY d.public.rap, rows: [{name: RAP}]}
   - sql: ALTER ROW ACCESS POLICY d.public.rap SET BODY -> FALSE
     error: '003001'
@@ -283,7 +283,7 @@ privileges and visibility:
     text: Row access policy 'D.PUBLIC.RAP' does not exist or not authorized.
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy: Enterprise Edition
-the Standard edition has none:
+Standard edition does not support them:
   - {edition: STANDARD}
   - CREATE DATABASE d
   - sql: CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
@@ -294,7 +294,7 @@ the Standard edition has none:
   - {sql: ALTER ROW ACCESS POLICY IF EXISTS rap SET BODY -> TRUE, error: '000002', sqlstate: '0A000', text: Unsupported feature 'ROW ACCESS POLICY'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-row-access-policies
-show in scopes and by pages:
+show with scopes and pagination:
   - CREATE DATABASE d
   - CREATE ROW ACCESS POLICY a AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
   - CREATE ROW ACCESS POLICY b AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
@@ -325,8 +325,8 @@ hostile names and texts:
     sqlstate: '42000'
     text: syntax error line 1 at position 25 unexpected '""'.
 
-# https://docs.snowflake.com/en/sql-reference/sql/drop-row-access-policy: one in use stays
-a policy on a table can't go:
+# https://docs.snowflake.com/en/sql-reference/sql/drop-row-access-policy: a policy in use cannot be dropped
+a policy on a table cannot be dropped:
   - CREATE DATABASE d
   - CREATE ROW ACCESS POLICY rap AS (v VARCHAR) RETURNS BOOLEAN -> TRUE
   - CREATE TABLE t (a VARCHAR) WITH ROW ACCESS POLICY rap ON (a)

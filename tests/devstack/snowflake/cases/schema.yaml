@@ -32,27 +32,27 @@ a missing or invisible database:
   - {as: R, sql: CREATE SCHEMA hidden.s, error: '002003', text: Database 'HIDDEN'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-schema
-a taken name:
+the name already exists:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
   - {sql: CREATE SCHEMA d.s, error: '002002', sqlstate: '42710'}
   - {sql: CREATE SCHEMA d.public, error: '002002', sqlstate: '42710'}
   - {sql: CREATE SCHEMA IF NOT EXISTS d.s, status: 'S already exists, statement succeeded.'}
-  - 'GRANT USAGE, CREATE SCHEMA ON DATABASE d TO ROLE stranger'
-  - {as: STRANGER, sql: CREATE SCHEMA d.s, error: '003041', text: "Schema 'D.S' already exists, but current role"}
+  - 'GRANT USAGE, CREATE SCHEMA ON DATABASE d TO ROLE supplier'
+  - {as: SUPPLIER, sql: CREATE SCHEMA d.s, error: '003041', text: "Schema 'D.S' already exists, but current role"}
   - {sql: CREATE SCHEMA IF NOT EXISTS d.s, error: '003041', sqlstate: '42710'}
   - CREATE SCHEMA d.mine
-  - {sql: SHOW SCHEMAS IN DATABASE d, rows: [{name: INFORMATION_SCHEMA}, {name: MINE, owner: STRANGER}]}
+  - {sql: SHOW SCHEMAS IN DATABASE d, rows: [{name: INFORMATION_SCHEMA}, {name: MINE, owner: SUPPLIER}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-schema
 create needs the privilege on the database:
   - CREATE DATABASE d
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - {as: STRANGER, sql: CREATE SCHEMA d.s, error: '003001', text: Insufficient privileges to operate on database 'D'. Your primary role STRANGER must have CREATE SCHEMA granted on DATABASE D.}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - {as: SUPPLIER, sql: CREATE SCHEMA d.s, error: '003001', text: Insufficient privileges to operate on database 'D'. Your primary role SUPPLIER must have CREATE SCHEMA granted on DATABASE D.}
   - {sql: CREATE SCHEMA IF NOT EXISTS d.public, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-schema
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - {sql: CREATE SCHEMA d.s.t, error: '001003', text: "unexpected '.'"}
   - {sql: CREATE SCHEMA d.s MANAGED ACCESS, error: '001003', text: unexpected 'ACCESS'}
@@ -78,7 +78,7 @@ managed access:
   - ALTER SCHEMA d.s SET COMMENT = 'c' PIPE_EXECUTION_PAUSED = TRUE
 
 # https://docs.snowflake.com/en/sql-reference/parameters
-parameters come from the nearest level:
+parameters are inherited from the nearest level:
   - {as: ACCOUNTADMIN, sql: ALTER ACCOUNT SET MAX_DATA_EXTENSION_TIME_IN_DAYS = 20}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE SCHEMA d.s
@@ -126,27 +126,27 @@ show in scopes:
   - {sql: SHOW OBJECTS IN SCHEMA a.nope, error: '002043', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-schemas
-a schema needs a privilege on its database to be seen:
+seeing a schema requires a privilege on its database:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
-  - GRANT USAGE ON SCHEMA d.s TO ROLE stranger
-  - {as: STRANGER, sql: SHOW SCHEMAS IN ACCOUNT, rows: []}
+  - GRANT USAGE ON SCHEMA d.s TO ROLE supplier
+  - {as: SUPPLIER, sql: SHOW SCHEMAS IN ACCOUNT, rows: []}
   - {sql: USE SCHEMA d.s, error: '002043', sqlstate: '02000'}
-  - {as: R, sql: GRANT USAGE ON DATABASE d TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW SCHEMAS LIKE 's' IN ACCOUNT, rows: [{name: S}]}
+  - {as: R, sql: GRANT USAGE ON DATABASE d TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW SCHEMAS LIKE 's' IN ACCOUNT, rows: [{name: S}]}
   - USE SCHEMA d.s
   - {sql: DESCRIBE SCHEMA d.s, error: '003001', sqlstate: '42501'}
   - {as: R, sql: DESCRIBE SCHEMA d.s, columns: [created_on, name, kind], rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/parameters
-quoted names are folded when the session says so:
+QUOTED_IDENTIFIERS_IGNORE_CASE uppercases quoted names:
   - ALTER SESSION SET QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE
   - CREATE DATABASE "my db"
   - CREATE SCHEMA "My Db"."s"
   - {sql: SHOW SCHEMAS LIKE 's' IN DATABASE "MY DB", rows: [{name: S, database_name: MY DB}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-schema
-what can't be made here yet is in no schema, and only a container that is there can be asked:
+show of types that are not emulated is empty and requires an existing container:
   - CREATE DATABASE d
   - {sql: SHOW STAGES IN SCHEMA d.public, rows: []}
   - {sql: SHOW USER FUNCTIONS IN DATABASE d, rows: []}
@@ -154,7 +154,7 @@ what can't be made here yet is in no schema, and only a container that is there 
   - {sql: SHOW SEQUENCES IN DATABASE nope, error: '002003', text: Database 'NOPE'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-clone
-a clone has what its source has:
+a clone copies its source:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s COMMENT = 'c' DEFAULT_DDL_COLLATION = 'en-ci'
   - CREATE SEQUENCE d.s.q
@@ -190,7 +190,7 @@ a clone has what its source has:
     text: Insufficient privileges to operate on schema 'S'
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-schema#access-control-requirements
-managed access takes more rights on what is cloned:
+cloning with managed access requires more privileges:
   - CREATE DATABASE d
   - CREATE SCHEMA d.plain
   - CREATE SCHEMA d.managed WITH MANAGED ACCESS

@@ -28,7 +28,7 @@ a replica is empty and read-only:
   - {sql: UNDROP DATABASE q, status: Database Q successfully restored.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database#label-create-database-secondary
-what a replica can be of:
+valid primaries:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE DATABASE unshared
   - ALTER DATABASE p ENABLE REPLICATION TO ACCOUNTS freehold.devstack
@@ -63,7 +63,7 @@ what a replica can be of:
     error: '000002'
     sqlstate: 0A000
     text: Unsupported feature 'CREATE OR ALTER DATABASE PRIMARY'
-  - as: STRANGER
+  - as: SUPPLIER
     sql: CREATE DATABASE r AS REPLICA OF freehold.dr.p
     error: '003001'
     sqlstate: '42501'
@@ -83,7 +83,7 @@ what a replica can be of:
   - {sql: CREATE DATABASE r AS REPLICA OF freehold.dr.p, error: '002002', sqlstate: '42710', text: Object 'R' already exists}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database
-refresh brings the schemas of the primary:
+refresh copies the schemas of the primary:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE TRANSIENT SCHEMA p.s WITH MANAGED ACCESS COMMENT = 'c'
   - ALTER DATABASE p ENABLE REPLICATION TO ACCOUNTS freehold.devstack
@@ -135,7 +135,7 @@ primaries and replicas of all accounts are listed:
   - {sql: SHOW REPLICATION DATABASES LIKE 'R%', rows: [{name: r r}]}
   - {sql: SHOW REPLICATION DATABASES WITH PRIMARY freehold.dr.p, rows: [{name: r r, is_primary: false}, {name: P, is_primary: true}]}
   - {sql: SHOW REPLICATION DATABASES WITH PRIMARY freehold.dr.q, rows: []}
-  - {as: STRANGER, sql: SHOW REPLICATION DATABASES, rows: [{name: P}]}
+  - {as: SUPPLIER, sql: SHOW REPLICATION DATABASES, rows: [{name: P}]}
   - as: ACCOUNTADMIN
     account: DR
     sql: SHOW REPLICATION DATABASES
@@ -148,7 +148,7 @@ primaries and replicas of all accounts are listed:
   - {as: ACCOUNTADMIN, account: DR, sql: DROP DATABASE p, status: P successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database
-a replica has a name, a comment and parameters of its own:
+a replica has its own name, comment and parameters:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p COMMENT = 'original' DATA_RETENTION_TIME_IN_DAYS = 5}
   - ALTER DATABASE p ENABLE REPLICATION TO ACCOUNTS freehold.devstack
   - {as: R, sql: CREATE DATABASE r AS REPLICA OF freehold.dr.p}
@@ -172,7 +172,7 @@ a replica has a name, a comment and parameters of its own:
   - {sql: DROP DATABASE IF EXISTS q, status: Q successfully dropped.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-database
-a replica is promoted where its primary has failover:
+a replica can be promoted if its primary has failover enabled:
   - {edition: BUSINESS_CRITICAL}
   - {as: R, sql: CREATE DATABASE p}
   - CREATE SCHEMA p.s

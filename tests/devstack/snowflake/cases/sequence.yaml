@@ -10,7 +10,7 @@ defaults:
               ordered]
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-sequence
-all spellings of the clauses:
+all syntax variants of the clauses:
   - CREATE DATABASE d
   - {sql: CREATE SEQUENCE a WITH START WITH = 10 INCREMENT BY = 5 ORDER COMMENT = 'it''s',
      effect: ["create SEQUENCE D.PUBLIC.A {owner: 'R', ORDERED: True, COMMENT: \"it's\", START: 10, INCREMENT: 5, NEXT_VALUE: 10}"]}
@@ -24,8 +24,8 @@ all spellings of the clauses:
      effect: ["create SEQUENCE D.PUBLIC.F {owner: 'R', ORDERED: False, COMMENT: 'c', START: 1, INCREMENT: 1, NEXT_VALUE: 1}"]}
   - {sql: SHOW SEQUENCES LIKE 'a', rows: [{next_value: 10, interval: 5, ordered: Y, comment: it's}]}
 
-# https://docs.snowflake.com/en/sql-reference/sql/create-sequence: any 64-bit integer, the interval not zero
-the limits of both numbers:
+# https://docs.snowflake.com/en/sql-reference/sql/create-sequence: any 64-bit integer; the interval must not be zero
+limits of start and increment:
   - CREATE DATABASE d
   - {sql: CREATE SEQUENCE low START = -9223372036854775808 INCREMENT = -9223372036854775808,
      effect: ["create SEQUENCE D.PUBLIC.LOW {owner: 'R', ORDERED: False, START: -9223372036854775808, INCREMENT: -9223372036854775808, NEXT_VALUE: -9223372036854775808}"]}
@@ -40,7 +40,7 @@ the limits of both numbers:
   - {sql: CREATE SEQUENCE q START, error: '001003', sqlstate: '42000', text: unexpected '<EOF>'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-sequence
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - {sql: CREATE SEQUENCE q WITH, error: '001003', sqlstate: '42000', text: unexpected '<EOF>'}
   - {sql: CREATE SEQUENCE q MAXVALUE = 10, error: '001420', sqlstate: '22023', text: invalid property 'MAXVALUE' for 'SEQUENCE'}
@@ -54,14 +54,14 @@ what the grammar does not have:
   - {sql: UNDROP SEQUENCE q, error: '001003', sqlstate: '42000', text: unexpected 'SEQUENCE'}
 
 # https://docs.snowflake.com/en/sql-reference/parameters#noorder-sequence-as-default
-the order by default is a parameter's:
+a parameter sets the default order:
   - CREATE DATABASE d
   - ALTER SESSION SET NOORDER_SEQUENCE_AS_DEFAULT = FALSE
   - {sql: CREATE SEQUENCE a, effect: ["create SEQUENCE D.PUBLIC.A {owner: 'R', ORDERED: True, START: 1, INCREMENT: 1, NEXT_VALUE: 1}"]}
   - {sql: CREATE SEQUENCE b NOORDER, effect: ["create SEQUENCE D.PUBLIC.B {owner: 'R', ORDERED: False, START: 1, INCREMENT: 1, NEXT_VALUE: 1}"]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-sequence
-the interval changes in a statement of its own:
+changing the interval requires a separate statement:
   - CREATE DATABASE d
   - CREATE SEQUENCE q START = 5
   - {sql: ALTER SEQUENCE q SET INCREMENT = 2, effect: ["alter SEQUENCE D.PUBLIC.Q {INCREMENT: 1 -> 2}"]}
@@ -75,7 +75,7 @@ the interval changes in a statement of its own:
   - {sql: ALTER SEQUENCE q SET, error: '001003', sqlstate: '42000', text: unexpected '<EOF>'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-sequence: NOORDER can't be changed to ORDER
-the order can only be given up:
+ORDER can change to NOORDER but not back:
   - CREATE DATABASE d
   - CREATE SEQUENCE q ORDER
   - {sql: ALTER SEQUENCE q SET ORDER COMMENT = 'c', effect: ["alter SEQUENCE D.PUBLIC.Q {COMMENT: '' -> 'c'}"]}
@@ -107,7 +107,7 @@ create or alter:
   - {sql: CREATE OR ALTER SEQUENCE q START = 4, error: '999999', sqlstate: '99999', text: START of sequence 'Q' can't be changed}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-sequence
-replacing starts anew and loses grants:
+replacing restarts the sequence and loses grants:
   - CREATE DATABASE d
   - CREATE SEQUENCE q START = 5
   - GRANT USAGE ON SEQUENCE q TO ROLE r2
@@ -117,7 +117,7 @@ replacing starts anew and loses grants:
   - {sql: SHOW GRANTS ON SEQUENCE q, rows: [{privilege: OWNERSHIP}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-clone
-a clone goes on where its source is:
+a clone continues from the value of its source:
   - CREATE DATABASE d
   - CREATE SEQUENCE q START = 5 INCREMENT = 5 ORDER COMMENT = 'numbers'
   - CREATE SCHEMA s

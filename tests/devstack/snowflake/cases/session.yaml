@@ -14,7 +14,7 @@ literals:
   - {sql: '/* c */ select 1 -- d', rows: [{'1': 1}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/select
-what is no statement:
+invalid statements:
   - {sql: '-- nothing', error: '000900', sqlstate: '42601'}
   - {sql: SELEC 1, error: '001003', sqlstate: '42000', text: syntax error line 1 at position 0 unexpected 'SELEC'.}
   - {sql: '"SELECT" 1', error: '001003', sqlstate: '42000'}
@@ -63,7 +63,7 @@ use:
   - {sql: USE SCHEMA d.nope, error: '002043', sqlstate: '02000'}
   - {sql: USE WAREHOUSE nope, error: '002043', sqlstate: '02000'}
   - {sql: USE ROLE nope, error: '002043', sqlstate: '02000'}
-  - {as: R, user: U, sql: USE ROLE stranger, error: '003013', sqlstate: '42501', text: Requested role 'STRANGER' is not assigned}
+  - {as: R, user: U, sql: USE ROLE supplier, error: '003013', sqlstate: '42501', text: Requested role 'SUPPLIER' is not assigned}
   - USE ROLE "R2"
   - {sql: SELECT CURRENT_ROLE(), rows: [{CURRENT_ROLE(): R2}]}
 

@@ -20,7 +20,7 @@ create, comment and drop:
   - {sql: DROP SHARE IF EXISTS s, status: Drop statement executed successfully (S already dropped).}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-share#create-or-alter-share
-create or alter changes the comment alone:
+create or alter changes only the comment:
   - {as: ACCOUNTADMIN, sql: CREATE OR ALTER SHARE s COMMENT = 'c', status: Share S successfully created.}
   - {sql: CREATE OR ALTER SHARE s COMMENT = 'd', effect: ["alter SHARE S {COMMENT: 'c' -> 'd'}"]}
   - {sql: CREATE OR ALTER SHARE s, effect: ["alter SHARE S {COMMENT: 'd' -> ''}"]}
@@ -30,7 +30,7 @@ create or alter changes the comment alone:
   - {sql: SHOW SHARES LIKE 'open', rows: [{secure_objects_only: 'false', comment: c}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-share
-what the grammar does not have:
+invalid syntax is rejected:
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s.t, error: '001003', sqlstate: '42000', text: unexpected '.'}
   - {sql: CREATE SHARE s SHARE_RESTRICTIONS = TRUE, error: '001420', sqlstate: '22023', text: invalid property 'SHARE_RESTRICTIONS' for 'SHARE'}
   - {sql: CREATE SHARE s WITH TAG (d.public.t = 'v'), error: '001003', sqlstate: '42000', text: unexpected 'WITH'}
@@ -48,7 +48,7 @@ what the grammar does not have:
   - {sql: GRANT USAGE ON SHARE s TO ROLE r, error: '003008', text: Invalid object type 'SHARE' for privilege 'USAGE'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-shares#usage-notes
-who sees a share:
+visibility:
   - {as: R, sql: CREATE SHARE s, error: '003001', sqlstate: '42501', text: CREATE SHARE granted on ACCOUNT}
   - {as: ACCOUNTADMIN, sql: GRANT CREATE SHARE ON ACCOUNT TO ROLE r}
   - CREATE SHARE admins
@@ -67,7 +67,7 @@ who sees a share:
   - {sql: CREATE SHARE admins, error: '003041', sqlstate: '42710'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-privilege-share
-the database comes first, then its schemas, and no other database:
+one database must be granted before its schemas:
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s}
   - CREATE DATABASE d
   - CREATE DATABASE e
@@ -97,7 +97,7 @@ the database comes first, then its schemas, and no other database:
   - {sql: SHOW SHARES, rows: [{name: S, database_name: ''}]}
 
 # https://docs.snowflake.com/en/user-guide/security-access-privileges-shares
-who may put into a share:
+privileges for granting to a share:
   - {as: ACCOUNTADMIN, sql: 'GRANT CREATE SHARE, IMPORT SHARE ON ACCOUNT TO ROLE r'}
   - CREATE SHARE admins
   - {as: R, sql: CREATE SHARE s}
@@ -139,17 +139,17 @@ accounts are added, removed and replaced:
   - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr, error: '002003', sqlstate: '02000', text: Share 'S'}
 
 # https://docs.snowflake.com/en/user-guide/data-sharing-provider
-a business critical account says that it shares with lower editions:
+a Business Critical account must opt in to sharing with lower editions:
   - {edition: BUSINESS_CRITICAL}
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s}
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO SHARE s
-  - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr, error: '999999', text: takes SHARE_RESTRICTIONS = FALSE}
-  - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr SHARE_RESTRICTIONS = TRUE, error: '999999', text: takes SHARE_RESTRICTIONS = FALSE}
+  - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr, error: '999999', text: requires SHARE_RESTRICTIONS = FALSE}
+  - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr SHARE_RESTRICTIONS = TRUE, error: '999999', text: requires SHARE_RESTRICTIONS = FALSE}
   - {sql: ALTER SHARE s ADD ACCOUNTS = freehold.dr SHARE_RESTRICTIONS = FALSE, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/desc-share
-the other account sees what it is offered:
+the consumer account sees the share:
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s COMMENT = 'c'}
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO SHARE s
@@ -191,7 +191,7 @@ database roles in a share:
   - {sql: REVOKE DATABASE ROLE d.a FROM SHARE s, effect: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-privilege-share#usage-notes
-tables, secure views and secure functions go into a share, others only where it says so:
+tables, secure views and secure functions can be shared, and other objects need an opt-in:
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s}
   - CREATE SHARE open SECURE_OBJECTS_ONLY = FALSE
   - CREATE DATABASE d
@@ -232,7 +232,7 @@ tables, secure views and secure functions go into a share, others only where it 
   - {sql: SHOW GRANTS TO SHARE s, rows: []}
 
 # https://docs.snowflake.com/en/user-guide/data-share-consumers#granting-privileges-on-an-imported-database
-on an imported database only imported privileges are granted:
+only IMPORTED PRIVILEGES can be granted on an imported database:
   - {as: ACCOUNTADMIN, sql: CREATE SHARE s}
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO SHARE s

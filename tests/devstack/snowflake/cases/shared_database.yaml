@@ -45,7 +45,7 @@ a database from a share:
   - {sql: CREATE DATABASE k FROM SHARE "FREEHOLD"."DR"."S", status: Database K successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database#label-create-database-shared
-what a database can be made from:
+valid sources:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE SHARE s
   - CREATE SHARE unshared
@@ -99,7 +99,7 @@ what a database can be made from:
     text: Unsupported feature 'CREATE DATABASE FROM BACKUP'
 
 # https://docs.snowflake.com/en/user-guide/data-share-consumers
-a share that is taken back:
+a revoked share:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE SHARE s
   - GRANT USAGE ON DATABASE p TO SHARE s
@@ -111,7 +111,7 @@ a share that is taken back:
   - {as: ACCOUNTADMIN, sql: SHOW DATABASES, rows: [{origin: <revoked>}]}
 
 # https://docs.snowflake.com/en/user-guide/data-share-consumers
-what provider and consumer see of it:
+output in the provider and consumer accounts:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE SHARE s COMMENT = 'c'
   - GRANT USAGE ON DATABASE p TO SHARE s
@@ -140,7 +140,7 @@ what provider and consumer see of it:
   - {sql: SHOW DATABASES HISTORY LIKE 'i', rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-database
-a database from a listing is one from its share:
+a database from a listing uses the listing's share:
   - {as: ACCOUNTADMIN, account: DR, sql: CREATE DATABASE p}
   - CREATE SHARE s
   - GRANT USAGE ON DATABASE p TO SHARE s

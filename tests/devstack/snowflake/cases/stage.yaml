@@ -124,11 +124,11 @@ an internal stage:
   - sql: CREATE STAGE u DIRECTORY = (ENABLE = FALSE AUTO_REFRESH = TRUE)
     error: '999999'
     sqlstate: '99999'
-    text: A directory table takes options only with ENABLE = TRUE
+    text: Directory table options require ENABLE = TRUE
   - sql: CREATE STAGE u DIRECTORY = (ENABLE = TRUE REFRESH_ON_CREATE = TRUE)
     error: '999999'
     sqlstate: '99999'
-    text: REFRESH_ON_CREATE doesn't fit the directory table of this stage
+    text: REFRESH_ON_CREATE is not valid for the directory table of this stage
   - {sql: CREATE STAGE u COPY_OPTIONS = (ON_ERROR = CONTINUE), error: '000002', sqlstate: 0A000, text: Unsupported feature 'COPY_OPTIONS'}
   - {sql: CREATE STAGE u COLOUR = 1, error: '001420', sqlstate: '22023', text: invalid property 'COLOUR' for 'STAGE'}
 
@@ -190,15 +190,15 @@ an external stage with credentials:
     effect: ['alter STAGE D.PUBLIC.S {ENCRYPTION: {TYPE: ''AWS_SSE_KMS'', KMS_KEY_ID: ''a''} -> {TYPE: ''NONE''}}']
   - {sql: 'ALTER STAGE s SET AWS_ACCESS_POINT_ARN = ''arn:aws:s3:eu-central-1:001234567890:accesspoint/p''', status: Statement executed successfully.}
   - {sql: 'ALTER STAGE s SET URL = ''gcs://b/''', error: '999999', sqlstate: '99999', text: The storage provider of a stage can't be changed}
-  - {sql: ALTER STAGE s SET CREDENTIALS = (AWS_KEY_ID = 'k'), error: '999999', sqlstate: '99999', text: Credentials AWS_KEY_ID don't fit S3 storage}
+  - {sql: ALTER STAGE s SET CREDENTIALS = (AWS_KEY_ID = 'k'), error: '999999', sqlstate: '99999', text: Credentials AWS_KEY_ID are not valid for S3 storage}
   - sql: ALTER STAGE s SET CREDENTIALS = (AZURE_SAS_TOKEN = 't')
     error: '999999'
     sqlstate: '99999'
-    text: Credentials AZURE_SAS_TOKEN don't fit S3 storage
+    text: Credentials AZURE_SAS_TOKEN are not valid for S3 storage
   - sql: ALTER STAGE s SET ENCRYPTION = (TYPE = 'AZURE_CSE' MASTER_KEY = 'k')
     error: '999999'
     sqlstate: '99999'
-    text: Encryption AZURE_CSE doesn't fit S3 storage
+    text: Encryption AZURE_CSE is not valid for S3 storage
   - sql: ALTER STAGE s SET ENCRYPTION = (TYPE = 'AWS_SSE_S3' KMS_KEY_ID = 'k')
     error: '999999'
     sqlstate: '99999'
@@ -208,15 +208,15 @@ an external stage with credentials:
   - sql: CREATE STAGE t URL = 's3compat://b/'
     error: '999999'
     sqlstate: '99999'
-    text: ENDPOINT has to be given for S3-compatible storage, and for no other
+    text: ENDPOINT is required for S3-compatible storage, and not allowed for other storage
   - sql: CREATE STAGE t URL = 's3://b/' ENDPOINT = 'e.example.com'
     error: '999999'
     sqlstate: '99999'
-    text: ENDPOINT has to be given for S3-compatible storage, and for no other
+    text: ENDPOINT is required for S3-compatible storage, and not allowed for other storage
   - sql: CREATE STAGE t URL = 'gcs://b/' CREDENTIALS = (AWS_KEY_ID = 'k' AWS_SECRET_KEY = 's')
     error: '999999'
     sqlstate: '99999'
-    text: Credentials AWS_KEY_ID, AWS_SECRET_KEY don't fit Google Cloud Storage storage
+    text: Credentials AWS_KEY_ID, AWS_SECRET_KEY are not valid for Google Cloud Storage storage
   - sql: CREATE STAGE t URL = 'azure://acct.example.com/c/'
     error: '999999'
     sqlstate: '99999'
@@ -235,7 +235,7 @@ an external stage with credentials:
       - {name: S, url: 's3://b/q/', cloud: AWS, endpoint: null, type: EXTERNAL}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stage#external-stage-parameters-externalstageparams
-a stage of an integration:
+a stage with a storage integration:
   - as: ACCOUNTADMIN
     sql: CREATE STORAGE INTEGRATION i TYPE = 'EXTERNAL_STAGE' STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r'
         ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/') STORAGE_BLOCKED_LOCATIONS = ('s3://a/no/')
@@ -372,18 +372,18 @@ directory tables and private connectivity:
   - sql: CREATE STAGE g URL = 'gcs://b' DIRECTORY = (ENABLE = TRUE AUTO_REFRESH = TRUE)
     error: '999999'
     sqlstate: '99999'
-    text: AUTO_REFRESH takes a NOTIFICATION_INTEGRATION
+    text: AUTO_REFRESH requires a NOTIFICATION_INTEGRATION
   - sql: CREATE STAGE g URL = 'gcs://b' DIRECTORY = (ENABLE = TRUE AWS_SNS_TOPIC = 'arn:aws:sns:x')
     error: '999999'
     sqlstate: '99999'
-    text: AWS_SNS_TOPIC doesn't fit the directory table of this stage
+    text: AWS_SNS_TOPIC is not valid for the directory table of this stage
   - sql: CREATE STAGE t URL = 's3://b' DIRECTORY = (ENABLE = TRUE NOTIFICATION_INTEGRATION = 'N')
     error: '999999'
     sqlstate: '99999'
-    text: NOTIFICATION_INTEGRATION doesn't fit the directory table of this stage
+    text: NOTIFICATION_INTEGRATION is not valid for the directory table of this stage
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stage#optional-parameters
-file formats by name and by their options:
+named and inline file formats:
   - CREATE DATABASE d
   - CREATE FILE FORMAT "f f" TYPE = 'JSON'
   - sql: CREATE STAGE s FILE_FORMAT = (FORMAT_NAME = 'd.public."f f"')
@@ -500,7 +500,7 @@ create or alter, clone, rename and drop:
   - {sql: SHOW STAGES IN SCHEMA d.nope, error: '002043', sqlstate: '02000', text: 'Object does not exist, or operation cannot be performed'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stage#access-control-requirements
-who may make, read, write and change a stage:
+privileges to create, read, write and alter:
   - CREATE DATABASE d
   - CREATE STAGE s DIRECTORY = (ENABLE = TRUE)
   - CREATE STAGE x URL = 's3://b/' DIRECTORY = (ENABLE = TRUE)
@@ -541,7 +541,7 @@ tags:
   - {sql: ALTER STAGE s SET TAG nope = 'w', error: '002003', sqlstate: '02000', text: Tag 'D.PUBLIC.NOPE' does not exist or not authorized}
 
 # https://docs.snowflake.com/en/sql-reference/sql/list
-its files:
+list files:
   - CREATE DATABASE d
   - CREATE STAGE s
   - {sql: LIST @s, columns: [name, size, md5, last_modified]}

@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-storage-integration
-an integration for s3:
+an integration for S3:
   - as: ACCOUNTADMIN
     sql: CREATE STORAGE INTEGRATION i TYPE = 'EXTERNAL_STAGE' STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r'
         ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/', 's3://b/x/')
@@ -81,8 +81,8 @@ an integration for s3:
     sqlstate: '22023'
     text: invalid property 'STORAGE_PROVIDER' for 'STORAGE_INTEGRATION'
 
-# seen: what the Terraform provider's acceptance tests record of UNSET
-unset of what has no default is refused:
+# seen: UNSET in the Terraform provider's acceptance tests
+a property without a default cannot be unset:
   - as: ACCOUNTADMIN
     sql: CREATE STORAGE INTEGRATION i TYPE = 'EXTERNAL_STAGE' STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r'
         ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/') STORAGE_BLOCKED_LOCATIONS = ('s3://a/b/') STORAGE_AWS_EXTERNAL_ID
@@ -169,7 +169,7 @@ integrations for the other clouds:
     text: 'invalid URL prefix found in: ''s3://a'''
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-storage-integration#required-parameters
-what has to be said:
+required properties:
   - as: ACCOUNTADMIN
     sql: CREATE STORAGE INTEGRATION i
     error: '002029'
@@ -228,7 +228,7 @@ what has to be said:
     text: unexpected 'TAG'
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-storage-integration#access-control-requirements
-names and who may make, use and end one:
+names, and privileges to create, use and drop:
   - sql: CREATE STORAGE INTEGRATION i TYPE = 'EXTERNAL_STAGE' STORAGE_PROVIDER = 'GCS' ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('gcs://a/')
     error: '003001'
     sqlstate: '42501'

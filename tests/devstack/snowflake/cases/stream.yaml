@@ -23,7 +23,7 @@ all clauses:
   - {sql: DESCRIBE STREAM s2, rows: [{name: S2, base_tables: D.PUBLIC."my t"}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stream#access-control-requirements
-the first stream on a table tracks its changes, which its owner alone can begin:
+the first stream on a table enables change tracking, which requires ownership:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - 'GRANT USAGE ON DATABASE d TO ROLE r2'
@@ -71,8 +71,8 @@ streams on views:
   - CREATE OR REPLACE TABLE u (a INT)
   - {sql: SHOW STREAMS, rows: [{table_name: No privilege or table dropped, stale: N/A}]}
 
-# seen: mlorek/frostlake StreamSourceKindsTest, whose answers were compared with an account
-the source is of the kind that is said:
+# seen: mlorek/frostlake StreamSourceKindsTest, verified against a real account
+the source must be of the stated kind:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - {sql: CREATE STREAM s ON TABLE nope, error: '002003', sqlstate: 42S02, text: Table 'D.PUBLIC.NOPE' does not exist or not authorized.}
@@ -86,7 +86,7 @@ the source is of the kind that is said:
   - {sql: CREATE STREAM s ON TABLE nope.t, error: '002003', sqlstate: '02000', text: Schema 'D.NOPE' does not exist or not authorized.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stream
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - CREATE STREAM s ON TABLE t
@@ -104,7 +104,7 @@ what the grammar does not have:
   - {sql: SHOW STREAMS HISTORY, error: '001003', sqlstate: '42000', text: unexpected 'HISTORY'}
 
 # seen: mlorek/frostlake StreamStartPointTest; snowflakedb/terraform-provider-snowflake streams_gen_integration_test.go
-where a stream begins:
+start points:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT) CHANGE_TRACKING = TRUE
   - CREATE STREAM s1 ON TABLE t
@@ -131,7 +131,7 @@ where a stream begins:
   - {sql: CREATE STREAM p ON TABLE u AT (OFFSET => -1), error: '091930', sqlstate: 2F003, text: Change tracking is not enabled or has been missing for the time range requested on table 'D.PUBLIC.U'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-streams
-when a stream is stale:
+staleness:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT) DATA_RETENTION_TIME_IN_DAYS = 1 MAX_DATA_EXTENSION_TIME_IN_DAYS = 2
   - CREATE STREAM s ON TABLE t
@@ -141,7 +141,7 @@ when a stream is stale:
   - {sql: SHOW STREAMS, rows: [{stale: 'false', stale_after: 1800259203000}]}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/streams_ext.go
-a source that is gone:
+a dropped source:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - CREATE STREAM s ON TABLE t

@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-streamlit
-an app with files of its own:
+an app with its own files:
   - CREATE DATABASE d
   - CREATE STAGE st
   - CREATE WAREHOUSE wh
@@ -33,7 +33,7 @@ an app with files of its own:
   - {sql: SHOW STREAMLITS LIKE 'a' IN SCHEMA d.public LIMIT 1, rows: [{name: A}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-streamlit
-an app with Snowflake's example:
+an app with Snowflake's example files:
   - CREATE DATABASE d
   - {sql: CREATE STREAMLIT "my app", effect: ["create STREAMLIT D.PUBLIC.\"my app\" {owner: 'R', MAIN_FILE: 'streamlit_app.py', RUNTIME_NAME: 'SYSTEM$WAREHOUSE_RUNTIME', LIVE: False}"]}
   - {sql: CREATE STREAMLIT IF NOT EXISTS "my app", status: 'my app already exists, statement succeeded.'}
@@ -86,7 +86,7 @@ an app that reads its files from a stage:
   - {sql: CREATE STREAMLIT b ROOT_LOCATION = 'st' MAIN_FILE = 'b.py', error: '001422', sqlstate: '22023', text: invalid value 'st' for property 'ROOT_LOCATION'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-streamlit
-what it reaches:
+external access:
   - CREATE DATABASE d
   - CREATE STAGE st
   - CREATE STAGE outside URL = 's3://bucket/'
@@ -104,13 +104,13 @@ what it reaches:
   - {sql: ALTER STREAMLIT a UNSET IMPORTS, error: '000002', sqlstate: 0A000, text: UNSET}
   - {sql: ALTER STREAMLIT a UNSET MAIN_FILE, error: '000002', sqlstate: 0A000, text: UNSET}
   - {sql: CREATE STREAMLIT b FROM '@outside', error: '999999', text: Stage OUTSIDE is external}
-  - {sql: CREATE STREAMLIT b FROM @st, error: '000002', sqlstate: 0A000, text: FROM of a location that is no string}
+  - {sql: CREATE STREAMLIT b FROM @st, error: '000002', sqlstate: 0A000, text: FROM with a location that is not a string}
   - {sql: CREATE STREAMLIT b MAIN_FILE = 'src/b.py', error: '001422', sqlstate: '22023', text: invalid value 'src/b.py' for property 'MAIN_FILE'}
   - {sql: CREATE STREAMLIT b COLOUR = 'red', error: '001420', sqlstate: '22023', text: invalid property 'COLOUR' for 'STREAMLIT'}
   - {sql: CREATE STREAMLIT b TITLE = red, error: '001008', sqlstate: '22023', text: TITLE}
 
 # seen: snowflakedb/terraform-provider-snowflake streamlits_integration_test
-warehouses with small letters:
+warehouses with lowercase names:
   - CREATE DATABASE d
   - CREATE WAREHOUSE "lower"
   - {sql: CREATE STREAMLIT a QUERY_WAREHOUSE = "lower", error: '091083', sqlstate: '42601', message: The specified warehouse LOWER does not exist.}
@@ -120,7 +120,7 @@ warehouses with small letters:
   - {sql: ALTER STREAMLIT a SET QUERY_WAREHOUSE = nope, error: '091083', sqlstate: '42601', message: The specified warehouse NOPE does not exist.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-streamlit
-who may do what:
+required privileges:
   - CREATE DATABASE d
   - CREATE STAGE st
   - CREATE WAREHOUSE wh

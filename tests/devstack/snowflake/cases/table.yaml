@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
-a table is described column by column:
+describe lists each column:
   - CREATE DATABASE d
   - sql: CREATE TABLE example (col1 NUMBER COMMENT 'a column comment') COMMENT = 'a table comment'
     status: Table EXAMPLE successfully created.
@@ -20,7 +20,7 @@ a table is described column by column:
          check: null, expression: null, comment: a column comment, policy name: null, privacy domain: null}
 
 # https://docs.snowflake.com/en/sql-reference/sql/desc-table
-constraints and other attributes in the description:
+constraints and other attributes in describe:
   - CREATE DATABASE d
   - sql: >-
       CREATE OR REPLACE TABLE desc_example (c1 INT PRIMARY KEY, c2 INT, c3 INT UNIQUE, c4 VARCHAR(30) DEFAULT
@@ -83,7 +83,7 @@ every attribute of a column:
   - {sql: SHOW COLUMNS IN TABLE d.public.nope, error: '002003', sqlstate: 42S02, text: "Table 'D.PUBLIC.NOPE'"}
 
 # https://docs.snowflake.com/en/sql-reference/intro-summary-data-types
-what is no column definition:
+invalid column definitions:
   - CREATE DATABASE d
   - {sql: CREATE TABLE t, error: '001003', text: unexpected '<EOF>'}
   - {sql: CREATE TABLE t (), error: '001003', text: "unexpected ')'"}
@@ -104,7 +104,7 @@ what is no column definition:
   - {sql: CREATE TABLE t (a INT IDENTITY START 1), error: '001003', text: "unexpected ')'"}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table
-what is no default:
+invalid defaults:
   - CREATE DATABASE d
   - {sql: CREATE TABLE t (a DATE DEFAULT '20230101'), error: '002023', sqlstate: '22000', message: "SQL compilation error:\nExpression type does not match column data type, expecting DATE but got VARCHAR(8) for column A"}
   - {sql: CREATE TABLE t (a INT DEFAULT (SELECT 1)), error: '002263', sqlstate: '22000', text: 'Invalid column default expression [(SELECT 1)]'}
@@ -174,14 +174,14 @@ clauses of create:
   - {sql: CREATE OR REPLACE TABLE IF NOT EXISTS u (a INT), error: '999999', sqlstate: 0A000, text: options IF NOT EXISTS and OR REPLACE are incompatible}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
-what is in a transient schema is transient itself:
+a table in a transient schema is transient:
   - CREATE DATABASE d
   - CREATE TRANSIENT SCHEMA d.s
   - CREATE TABLE d.s.t (a INT)
   - {sql: SHOW TABLES IN SCHEMA d.s, rows: [{name: T, kind: TRANSIENT}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
-a taken name:
+the name already exists:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - CREATE VIEW v AS SELECT a FROM t
@@ -193,19 +193,19 @@ a taken name:
   - {sql: CREATE TABLE IF NOT EXISTS t (b DATE), status: 'T already exists, statement succeeded.'}
   - {sql: CREATE TABLE nope.public.t (a INT), error: '002003', sqlstate: '02000', text: Database 'NOPE'}
   - {sql: CREATE TABLE d.nope.t (a INT), error: '002003', text: Schema 'D.NOPE'}
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: CREATE TABLE d.public.x (a INT), error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on schema 'PUBLIC'.}
-  - {as: R, sql: GRANT CREATE TABLE ON SCHEMA d.public TO ROLE stranger}
-  - {as: STRANGER, sql: CREATE TABLE d.public.t (a INT), error: '003041', sqlstate: '42710', text: "Table 'D.PUBLIC.T' already exists, but current role has no privileges on it."}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: CREATE TABLE d.public.x (a INT), error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on schema 'PUBLIC'.}
+  - {as: R, sql: GRANT CREATE TABLE ON SCHEMA d.public TO ROLE supplier}
+  - {as: SUPPLIER, sql: CREATE TABLE d.public.t (a INT), error: '003041', sqlstate: '42710', text: "Table 'D.PUBLIC.T' already exists, but current role has no privileges on it."}
   - {sql: DESCRIBE TABLE d.public.t, error: '002003', text: Table 'D.PUBLIC.T'}
   - {sql: SHOW TABLES IN SCHEMA d.public, rows: []}
-  - {as: R, sql: GRANT REFERENCES ON TABLE d.public.t TO ROLE stranger}
-  - {as: STRANGER, sql: DESCRIBE TABLE d.public.t, rows: [{name: A}]}
+  - {as: R, sql: GRANT REFERENCES ON TABLE d.public.t TO ROLE supplier}
+  - {as: SUPPLIER, sql: DESCRIBE TABLE d.public.t, rows: [{name: A}]}
   - {sql: ALTER TABLE d.public.t ADD COLUMN b INT, error: '003001', text: Insufficient privileges to operate on table 'T'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
-temporary tables are the session's and hide others:
+temporary tables are private to the session and shadow other tables:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - {sql: CREATE TEMPORARY TABLE t (b DATE), status: Table T successfully created.}
@@ -223,7 +223,7 @@ temporary tables are the session's and hide others:
   - {sql: DESCRIBE TABLE t, rows: [{name: A}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
-a temporary table takes no right to create tables:
+a temporary table does not require CREATE TABLE:
   - CREATE DATABASE d
   - GRANT USAGE ON DATABASE d TO ROLE r2
   - GRANT USAGE ON SCHEMA d.public TO ROLE r2
@@ -252,7 +252,7 @@ clone and like:
   - {sql: CREATE OR ALTER TABLE t LIKE tr, error: '000002', text: LIKE}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table
-columns come and go:
+add and drop columns:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT, b VARCHAR(10))
   - {sql: 'ALTER TABLE t ADD COLUMN c DATE, d VARCHAR(5) DEFAULT ''x'' NOT NULL COMMENT ''k''', status: Statement executed successfully.}
@@ -283,7 +283,7 @@ columns come and go:
   - {sql: ALTER TABLE IF EXISTS nope ADD COLUMN a INT, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table-column
-columns change:
+alter columns:
   - CREATE DATABASE d
   - CREATE SEQUENCE seq1
   - CREATE SEQUENCE seq5
@@ -381,7 +381,7 @@ search optimization:
   - {sql: DESCRIBE SEARCH OPTIMIZATION t, error: '001003', text: unexpected 't'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table
-policies that can't be made here are read and missing:
+policies that are not emulated are parsed and reported as missing:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - {sql: 'CREATE TABLE u (a INT) AGGREGATION POLICY p ENTITY KEY (a)', error: '002003', text: Aggregation policy 'P'}
@@ -426,7 +426,7 @@ create or alter:
   - {sql: DESCRIBE TABLE my_table, rows: [{name: A, primary key: N, 'null?': Y}, {name: C, comment: null}]}
   - {sql: SHOW TABLES, rows: [{comment: ''}]}
   - {sql: 'CREATE OR ALTER TABLE my_table (c DATE, a INT)', error: '999999', text: can't reorder columns}
-  - {sql: 'CREATE OR ALTER TABLE my_table (a INT, x INT, c DATE)', error: '999999', text: can't reorder columns or add them but at the end}
+  - {sql: 'CREATE OR ALTER TABLE my_table (a INT, x INT, c DATE)', error: '999999', text: "can't reorder columns, and can add them only at the end"}
   - {sql: 'CREATE OR ALTER TABLE my_table (a VARCHAR, c DATE)', error: '002108', text: cannot change column A}
   - {sql: 'CREATE OR ALTER TABLE my_table (a INT DEFAULT 3, c DATE)', error: '999999', text: Cannot change the default of column 'A'.}
   - {sql: 'CREATE OR ALTER TABLE my_table (a INT, c DATE, e VARCHAR DEFAULT ''x'' || ''y'')', error: '002263', text: Invalid column default expression}
@@ -519,7 +519,7 @@ row access policies:
   - {sql: ALTER TABLE t ADD ROW ACCESS POLICY rap ON (a), status: Statement executed successfully.}
   - {sql: 'ALTER TABLE t ALTER COLUMN b SET MASKING POLICY m USING (b, a)', error: '999999', text: Column 'A' is already an argument of a row access policy.}
   - ALTER TABLE t ADD COLUMN c INT AS (b + 1), e VARCHAR
-  - {sql: 'ALTER TABLE t ALTER COLUMN c SET MASKING POLICY m USING (c, e)', error: '999999', text: Virtual column 'C' can't be masked under conditions.}
+  - {sql: 'ALTER TABLE t ALTER COLUMN c SET MASKING POLICY m USING (c, e)', error: '999999', text: Virtual column 'C' can't have a conditional masking policy.}
   - GRANT USAGE ON DATABASE d TO ROLE r
   - GRANT USAGE, CREATE TABLE ON SCHEMA d.public TO ROLE r
   - {as: R, sql: CREATE TABLE d.public.mine (a VARCHAR)}

@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
-keys inside and after the columns:
+inline and out-of-line keys:
   - CREATE DATABASE d
   - sql: >-
       CREATE TABLE parent (c_1 INT, c_2 VARCHAR(10) CONSTRAINT u_2 UNIQUE NOT DEFERRABLE NORELY, c_3 DATE, CONSTRAINT
@@ -74,7 +74,7 @@ foreign keys:
   - {sql: SHOW IMPORTED KEYS IN TABLE x, rows: [{pk_table_name: X, fk_table_name: X, pk_column_name: ID, fk_column_name: UP}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
-a foreign key needs the right to refer to the table:
+a foreign key requires REFERENCES on the table:
   - CREATE DATABASE d
   - CREATE TABLE parent (id INT PRIMARY KEY)
   - GRANT USAGE ON DATABASE d TO ROLE r2
@@ -85,7 +85,7 @@ a foreign key needs the right to refer to the table:
   - {as: R2, sql: CREATE TABLE d.public.x (a INT REFERENCES d.public.parent (id)), status: Table X successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
-what is no constraint:
+invalid constraints:
   - CREATE DATABASE d
   - {sql: 'CREATE TABLE t (a INT PRIMARY KEY, b INT PRIMARY KEY)', error: '999999', message: "SQL compilation error:\nprimary key already exists for table 'T'"}
   - {sql: 'CREATE TABLE t (a INT UNIQUE, UNIQUE (a))', error: '999999', message: "SQL compilation error:\nconstraint with the same signature already exists on table 'T'"}
@@ -109,7 +109,7 @@ what is no constraint:
   - {sql: CREATE TABLE t (a INT UNIQUE NOT ENFORCED DISABLE NOVALIDATE NOT NULL), status: Table T successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-table
-constraints come, change and go:
+add, alter and drop constraints:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT, b INT, c VARCHAR)
   - {sql: 'ALTER TABLE t ADD CONSTRAINT "pk t" PRIMARY KEY (a, b)', status: Statement executed successfully.}
@@ -122,7 +122,7 @@ constraints come, change and go:
   - {sql: ALTER TABLE t ALTER CONSTRAINT k RELY, error: '999999', text: CHECK constraint 'K'}
   - {sql: ALTER TABLE t ADD PRIMARY KEY (c), error: '999999', text: primary key already exists for table 'T'}
   - {sql: DESCRIBE TABLE t, rows: [{name: A, 'null?': N, primary key: Y}, {name: B, 'null?': N}, {name: C, unique key: Y}]}
-  - {sql: ALTER TABLE t ALTER COLUMN a DROP NOT NULL, error: '999999', text: Column 'A' of the primary key must not take NULL.}
+  - {sql: ALTER TABLE t ALTER COLUMN a DROP NOT NULL, error: '999999', text: Column 'A' of the primary key cannot be nullable.}
   - {sql: ALTER TABLE t ALTER CONSTRAINT u NORELY, status: Statement executed successfully.}
   - {sql: SHOW UNIQUE KEYS IN TABLE t, rows: [{constraint_name: U, rely: 'false'}]}
   - {sql: ALTER TABLE t MODIFY UNIQUE (c) RELY, status: Statement executed successfully.}
@@ -145,7 +145,7 @@ constraints come, change and go:
   - {sql: ALTER TABLE t DROP CONSTRAINT k, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/constraints-drop
-what goes with what:
+dependencies of constraints:
   - CREATE DATABASE d
   - CREATE TABLE p (id INT PRIMARY KEY, u INT, n INT, CONSTRAINT uk UNIQUE (u), CONSTRAINT ck CHECK (id > n))
   - CREATE TABLE c (id INT, u INT, CONSTRAINT f1 FOREIGN KEY (id) REFERENCES p (id), CONSTRAINT f2 FOREIGN KEY (u) REFERENCES p (u))

@@ -33,7 +33,7 @@ create with every clause:
       - {created_on: 1800000004000, name: COST_CENTER, database_name: D, schema_name: PUBLIC, owner: R, comment: cost_center tag, allowed_values: null, owner_role_type: ROLE, propagate: NONE, on_conflict: null}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-tag
-allowed values come first, as a list without brackets:
+allowed values come first, as a list without parentheses:
   - CREATE DATABASE d
   - {sql: CREATE TAG t ALLOWED_VALUES 'a', status: Tag T successfully created., effect: ["create TAG D.PUBLIC.T {owner: 'R', ALLOWED_VALUES: ['a']}"]}
   - sql: "CREATE TAG u ALLOWED_VALUES '', 'A b', 'ü', 'it''s \"x\"'"
@@ -57,7 +57,7 @@ allowed values come first, as a list without brackets:
     text: syntax error line 1 at position 47 unexpected ''b''.
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-tag
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - {sql: CREATE TAG t COMMENT = 'a' COMMENT = 'b', error: '999999', sqlstate: '99999', text: duplicate property 'COMMENT'}
   - {sql: CREATE TAG t COMMENT = 5, error: '001008', sqlstate: '22023', text: 'invalid value [5] for parameter ''COMMENT'''}
@@ -74,7 +74,7 @@ what the grammar does not have:
   - {sql: SHOW TERSE TAGS, error: '001003', sqlstate: '42000', text: syntax error line 1 at position 5 unexpected 'TERSE'.}
 
 # seen: mlorek/frostlake engine/src/test/java/dev/frostlake/features/TagConflictRuleTest.java
-the rule for conflicts must fit the tag:
+ON_CONFLICT must be valid for the tag:
   - CREATE DATABASE d
   - {as: ACCOUNTADMIN, sql: GRANT APPLY TAG ON ACCOUNT TO ROLE r}
   - {as: R, sql: USE SCHEMA d.public}
@@ -165,7 +165,7 @@ alter the allowed values:
   - {sql: ALTER TAG t DROP ALLOWED_VALUES, error: '001003', sqlstate: '42000', text: syntax error line 1 at position 31 unexpected '<EOF>'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-tag
-alter the comment and what is unknown:
+alter the comment and unknown properties:
   - CREATE DATABASE d
   - CREATE TAG t COMMENT = 'old'
   - {sql: ALTER TAG t SET COMMENT = 'new', effect: ["alter TAG D.PUBLIC.T {COMMENT: 'old' -> 'new'}"]}
@@ -253,27 +253,27 @@ drop and undrop within a day, in the current schema:
 privileges and visibility:
   - CREATE DATABASE d
   - CREATE TAG t
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - {as: STRANGER, sql: SHOW TAGS IN DATABASE d, rows: []}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - {as: SUPPLIER, sql: SHOW TAGS IN DATABASE d, rows: []}
   - {sql: CREATE TAG d.public.u, error: '002003', sqlstate: '02000', text: Schema 'D.PUBLIC' does not exist or not authorized.}
-  - {as: R, sql: GRANT USAGE ON SCHEMA d.public TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW TAGS IN SCHEMA d.public, rows: [{name: T, owner: R}]}
+  - {as: R, sql: GRANT USAGE ON SCHEMA d.public TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW TAGS IN SCHEMA d.public, rows: [{name: T, owner: R}]}
   - {sql: CREATE TAG d.public.u, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on schema 'PUBLIC'.}
   - {sql: ALTER TAG d.public.t SET COMMENT = 'c', error: '002003', sqlstate: '02000', text: Tag 'D.PUBLIC.T' does not exist or not authorized.}
   - {sql: DROP TAG d.public.t, error: '002003', sqlstate: '02000', text: Tag 'D.PUBLIC.T' does not exist or not authorized.}
-  - {as: R, sql: GRANT CREATE TAG ON SCHEMA d.public TO ROLE stranger}
-  - as: STRANGER
+  - {as: R, sql: GRANT CREATE TAG ON SCHEMA d.public TO ROLE supplier}
+  - as: SUPPLIER
     sql: CREATE TAG d.public.t
     error: '003041'
     sqlstate: '42710'
     text: "Tag 'D.PUBLIC.T' already exists, but current role has no privileges on it."
-  - {sql: CREATE TAG d.public.u, status: Tag U successfully created., effect: ["create TAG D.PUBLIC.U {owner: 'STRANGER'}"]}
+  - {sql: CREATE TAG d.public.u, status: Tag U successfully created., effect: ["create TAG D.PUBLIC.U {owner: 'SUPPLIER'}"]}
   - sql: CREATE TAG d.public.v PROPAGATE = ON_DEPENDENCY
     error: '003001'
     sqlstate: '42501'
     text: Insufficient privileges to operate on account 'FH00001'.
-  - {as: R, sql: GRANT APPLY ON TAG d.public.t TO ROLE stranger}
-  - as: STRANGER
+  - {as: R, sql: GRANT APPLY ON TAG d.public.t TO ROLE supplier}
+  - as: SUPPLIER
     sql: ALTER TAG d.public.t SET COMMENT = 'c'
     error: '003001'
     sqlstate: '42501'
@@ -283,7 +283,7 @@ privileges and visibility:
   - {as: R2, sql: SHOW TAGS IN ACCOUNT, rows: [{name: T}, {name: U}]}
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/introduction: capabilities that require Enterprise Edition
-the Standard edition has tags but no propagation:
+Standard edition has tags but no propagation:
   - {edition: STANDARD}
   - CREATE DATABASE d
   - {sql: CREATE TAG t ALLOWED_VALUES 'a', status: Tag T successfully created., effect: ["create TAG D.PUBLIC.T {owner: 'R', ALLOWED_VALUES: ['a']}"]}

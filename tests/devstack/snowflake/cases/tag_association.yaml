@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/user-guide/object-tagging/work
-set and unset on objects of the account:
+set and unset on account objects:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE TAG u
@@ -29,7 +29,7 @@ set and unset on objects of the account:
   - {sql: ALTER ROLE r2 UNSET TAG d.public.t, effect: ["alter ROLE R2 {tag D.PUBLIC.T: 'x' -> None}"]}
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/work
-set and unset on policies and other objects of a schema:
+set and unset on policies and other schema objects:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> val
@@ -45,7 +45,7 @@ set and unset on policies and other objects of a schema:
   - {sql: ALTER ROW ACCESS POLICY rap UNSET TAG t, effect: ["alter ROW ACCESS POLICY D.PUBLIC.RAP {tag D.PUBLIC.T: 'b' -> None}"]}
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/introduction#supported-objects
-kinds that have no tags:
+kinds that do not support tags:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE WAREHOUSE w
@@ -67,7 +67,7 @@ kinds that have no tags:
     text: Object tagging not supported for object type SEQUENCE.
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/work
-values and the statements around them:
+tag values and statement variants:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - "CREATE TAG t ALLOWED_VALUES 'a', 'b'"
@@ -100,36 +100,36 @@ values and the statements around them:
   - {sql: "SELECT SYSTEM$GET_TAG('free', 'w', 'WAREHOUSE') AS v", rows: [{V: ü'"\;--}]}
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/work#access-control-privileges
-who may set a tag:
+privileges for setting a tag:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE WAREHOUSE w
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - GRANT MODIFY ON WAREHOUSE w TO ROLE stranger
-  - as: STRANGER
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - GRANT MODIFY ON WAREHOUSE w TO ROLE supplier
+  - as: SUPPLIER
     sql: ALTER WAREHOUSE w SET TAG d.public.t = 'x'
     error: '002003'
     sqlstate: '02000'
     text: Tag 'D.PUBLIC.T' does not exist or not authorized.
-  - {as: R, sql: GRANT READ ON TAG d.public.t TO ROLE stranger}
-  - as: STRANGER
+  - {as: R, sql: GRANT READ ON TAG d.public.t TO ROLE supplier}
+  - as: SUPPLIER
     sql: ALTER WAREHOUSE w SET TAG d.public.t = 'x'
     error: '003001'
     sqlstate: '42501'
     text: Insufficient privileges to operate on tag 'T'.
-  - {as: R, sql: GRANT APPLY ON TAG d.public.t TO ROLE stranger}
-  - as: STRANGER
+  - {as: R, sql: GRANT APPLY ON TAG d.public.t TO ROLE supplier}
+  - as: SUPPLIER
     sql: ALTER WAREHOUSE w SET TAG d.public.t = 'x'
     error: '003001'
     sqlstate: '42501'
     text: Insufficient privileges to operate on warehouse 'W'.
-  - {as: ACCOUNTADMIN, sql: GRANT APPLY TAG ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: ALTER WAREHOUSE w SET TAG d.public.t = 'x', effect: ["alter WAREHOUSE W {tag D.PUBLIC.T: None -> 'x'}"]}
+  - {as: ACCOUNTADMIN, sql: GRANT APPLY TAG ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: ALTER WAREHOUSE w SET TAG d.public.t = 'x', effect: ["alter WAREHOUSE W {tag D.PUBLIC.T: None -> 'x'}"]}
   - {sql: ALTER WAREHOUSE w UNSET TAG d.public.t, effect: ["alter WAREHOUSE W {tag D.PUBLIC.T: 'x' -> None}"]}
 
 # https://docs.snowflake.com/en/user-guide/tag-based-masking-policies#privileges-for-tag-owners
-a tag with a masking policy on a schema takes more:
+setting a tag with a masking policy on a schema requires more privileges:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE MASKING POLICY mp AS (val STRING) RETURNS STRING -> '***'
@@ -146,7 +146,7 @@ a tag with a masking policy on a schema takes more:
   - {sql: ALTER WAREHOUSE w SET TAG t = 'y', effect: ["alter WAREHOUSE W {tag D.PUBLIC.T: None -> 'y'}"]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-account
-tags of the account:
+tags on the account:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE WAREHOUSE w
@@ -172,7 +172,7 @@ tags of the account:
   - {sql: "SELECT SYSTEM$GET_TAG('t', 'DEVSTACK', 'ACCOUNT') AS v", rows: [{V: null}]}
 
 # https://docs.snowflake.com/en/user-guide/object-tagging/inheritance
-objects inherit what contains them:
+objects inherit tags from their containers:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE TAG u
@@ -198,7 +198,7 @@ objects inherit what contains them:
   - {sql: "SELECT SYSTEM$GET_TAG('t', 'public', 'SCHEMA') AS v", rows: [{V: of d}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/undrop-tag
-associations go with the tag and come back with it:
+associations are dropped and restored with the tag:
   - CREATE DATABASE d
   - CREATE TAG t
   - CREATE WAREHOUSE w
@@ -217,7 +217,7 @@ associations go with the tag and come back with it:
   - {sql: "SELECT SYSTEM$GET_TAG('t2', 'w', 'WAREHOUSE') AS v", rows: [{V: null}]}
 
 # https://docs.snowflake.com/en/sql-reference/functions/tag_references
-how the function is called:
+call syntax:
   - CREATE DATABASE d
   - CREATE TAG t
   - sql: "SELECT * FROM TABLE(INFORMATION_SCHEMA.TAG_REFERENCES('d', 'DATABASE'))"
@@ -291,7 +291,7 @@ how the function is called:
   - {sql: "SELECT * FROM TABLE(TAG_REFERENCES('d', 'DATABASE'))", rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/functions/system_get_tag
-how the system functions are called:
+call syntax of the system functions:
   - CREATE DATABASE d
   - "CREATE TAG t ALLOWED_VALUES 'finance', 'marketing'"
   - CREATE TAG free
@@ -314,18 +314,18 @@ how the system functions are called:
   - {sql: SELECT SYSTEM$GET_TAG_ALLOWED_VALUES(), error: '000938', sqlstate: '22023', text: 'expected 1, got 0'}
   - {sql: SELECT SYSTEM$GET_TAG_ON_CURRENT_COLUMN('t'), error: '002140', sqlstate: '42601', text: Unknown function SYSTEM$GET_TAG_ON_CURRENT_COLUMN}
   - {sql: "SELECT SYSTEM$GET_TAGS('t', 'd', 'DATABASE')", error: '002140', sqlstate: '42601', text: Unknown function SYSTEM$GET_TAGS}
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - as: STRANGER
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - as: SUPPLIER
     sql: SELECT SYSTEM$GET_TAG_ALLOWED_VALUES('d.public.t') AS v
     error: '002003'
     sqlstate: '02000'
     text: Schema 'D.PUBLIC' does not exist or not authorized.
-  - {as: R, sql: GRANT USAGE ON SCHEMA d.public TO ROLE stranger}
-  - {as: STRANGER, sql: SELECT SYSTEM$GET_TAG_ALLOWED_VALUES('d.public.t') AS v, rows: [{V: '["finance","marketing"]'}]}
+  - {as: R, sql: GRANT USAGE ON SCHEMA d.public TO ROLE supplier}
+  - {as: SUPPLIER, sql: SELECT SYSTEM$GET_TAG_ALLOWED_VALUES('d.public.t') AS v, rows: [{V: '["finance","marketing"]'}]}
   - {sql: "SELECT SYSTEM$GET_TAG('d.public.t', 'd', 'DATABASE') AS v", rows: [{V: null}]}
 
 # https://docs.snowflake.com/en/sql-reference/functions/tag_references_all_columns
-tags of tables and their columns:
+tags on tables and their columns:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - CREATE TAG t

@@ -66,7 +66,7 @@ serverless tasks:
   - {sql: SHOW TASKS LIKE 'T', rows: [{warehouse: null, scheduling_mode: FIXED}]}
 
 # seen: snowflakedb/terraform-provider-snowflake (errors of tasks in its history)
-the warehouse must be there and usable:
+the warehouse must exist and be usable:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE TASK t WAREHOUSE = nope AS SELECT 1, error: '091083', sqlstate: '42601', message: Nonexistent warehouse NOPE was specified.}
@@ -119,7 +119,7 @@ the configuration:
   - {sql: "ALTER TASK t SET CONFIG = 'not json'", error: '999999', sqlstate: '99999', message: Invalid config. Must be a string representation of a valid JSON Object.}
   - {sql: "ALTER TASK t SET CONFIG = '[1,2]'", error: '999999', sqlstate: '99999', message: Invalid config. Must be a string representation of a valid JSON Object.}
 
-# https://docs.snowflake.com/en/sql-reference/sql/alter-task#usage-notes: the older switch says the same as two policies
+# https://docs.snowflake.com/en/sql-reference/sql/alter-task#usage-notes: the older property is equivalent to two of the policies
 overlaps:
   - CREATE DATABASE d
   - {sql: CREATE TASK t ALLOW_OVERLAPPING_EXECUTION = TRUE AS SELECT 1, status: Task T successfully created.}
@@ -183,7 +183,7 @@ bodies:
   - {sql: CREATE TASK t AS BEGIN SELECT 1; END x, error: '001003', sqlstate: '42000', text: unexpected 'x'}
   - {sql: CREATE TASK t AS SELECT 1; SELECT 2, error: '000008', sqlstate: 0A000}
 
-# https://docs.snowflake.com/en/sql-reference/sql/create-task: what WHEN may hold
+# https://docs.snowflake.com/en/sql-reference/sql/create-task: expressions allowed in WHEN
 conditions:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
@@ -202,7 +202,7 @@ conditions:
   - {sql: "CREATE TASK u TARGET_COMPLETION_INTERVAL = '15 MINUTES' WHEN SYSTEM$STREAM_HAS_DATA('a') AS SELECT 1", status: Task U successfully created.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-task
-what the grammar does not have:
+invalid syntax is rejected:
   - CREATE DATABASE d
   - CREATE TASK t AS SELECT 1
   - {sql: CREATE TASK u COLOUR = 1 AS SELECT 1, error: '001420', sqlstate: '22023', text: invalid property 'COLOUR' for 'TASK'}
@@ -221,7 +221,7 @@ what the grammar does not have:
   - {sql: ALTER TASK t SET ERROR_INTEGRATION = nope, error: '002003', sqlstate: '02000', text: Integration 'NOPE' does not exist or not authorized.}
 
 # https://docs.snowflake.com/en/user-guide/tasks-graphs
-a graph and how SHOW prints it:
+a graph and its SHOW output:
   - CREATE DATABASE d
   - CREATE TASK root SCHEDULE = '1 MINUTE' AS SELECT 1
   - {sql: CREATE TASK a AFTER root AS SELECT 1, status: Task A successfully created.}
@@ -239,8 +239,8 @@ a graph and how SHOW prints it:
   - {sql: ALTER TASK f UNSET FINALIZE, effect: ["alter TASK D.PUBLIC.F {FINALIZE: 'ROOT' -> None}"]}
   - {sql: ALTER TASK f SET FINALIZE = 'root', effect: ["alter TASK D.PUBLIC.F {FINALIZE: None -> 'ROOT'}"]}
 
-# seen: mlorek/frostlake TaskGraphRulesTest and TaskGraphClausesTest, whose answers were compared with an account
-what a graph forbids:
+# seen: mlorek/frostlake TaskGraphRulesTest and TaskGraphClausesTest, verified against a real account
+restrictions in a graph:
   - CREATE DATABASE d
   - CREATE TASK r1 SCHEDULE = '60 MINUTE' AS SELECT 1
   - CREATE TASK r2 AS SELECT 1
@@ -271,7 +271,7 @@ what a graph forbids:
   - {sql: CREATE OR REPLACE TASK r1 AFTER r2 AS SELECT 1, error: '999999', sqlstate: '99999', message: Cannot replace task D.PUBLIC.R1 with a non-root task because it has a finalizer task. Please remove the finalizer task first.}
 
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/tasks_gen_integration_test.go
-whether a graph can run shows when its root is resumed:
+a graph is validated when its root is resumed:
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE TASK root SCHEDULE = '1 MINUTE' AS SELECT 1
@@ -289,7 +289,7 @@ whether a graph can run shows when its root is resumed:
      'alter TASK D.PUBLIC.A {LAST_COMMITTED_ON: None -> 1800000014000}', 'alter TASK D.PUBLIC.B {LAST_COMMITTED_ON: None -> 1800000014000}']}
 
 # seen: two public reports of 091421; https://docs.snowflake.com/en/sql-reference/sql/alter-task#usage-notes
-nothing of a graph changes while its root runs:
+a graph cannot change while its root is started:
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE TASK root SCHEDULE = '1 MINUTE' AS SELECT 1
@@ -315,7 +315,7 @@ nothing of a graph changes while its root runs:
   - {sql: ALTER TASK a SET COMMENT = 'c', effect: ["alter TASK D.PUBLIC.A {COMMENT: '' -> 'c'}"]}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_06/bcr-2363
-a task in no graph is altered while it runs:
+a standalone task can be altered while it is started:
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE TASK t SCHEDULE = '1 MINUTE' AS SELECT 1
@@ -327,7 +327,7 @@ a task in no graph is altered while it runs:
   - {sql: DROP TASK t, status: T successfully dropped.}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_06/bcr-2363
-before the bundle it must be suspended first:
+before the bundle, a task must be suspended first:
   - {bundles: {'2026_06': false}}
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
@@ -336,7 +336,7 @@ before the bundle it must be suspended first:
   - {sql: ALTER TASK t SET SCHEDULE = '10 MINUTES', error: '091421', sqlstate: '22000', message: Unable to update graph with root task D.PUBLIC.T since that root task is not suspended.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-task#usage-notes
-what a dropped task leaves:
+the graph after a task is dropped:
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE TASK root AS SELECT 1
@@ -384,7 +384,7 @@ a clone is suspended:
   - {sql: CREATE TASK e CLONE nope, error: '002003', sqlstate: '02000', text: Task 'D.S.NOPE' does not exist or not authorized.}
 
 # seen: public reports of 091089; https://docs.snowflake.com/en/sql-reference/sql/alter-task#usage-notes
-the owner must be able to run what is resumed:
+resuming requires the owner's execute privileges:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - CREATE TASK t SCHEDULE = '1 MINUTE' AS SELECT 1
@@ -423,7 +423,7 @@ privileges and visibility:
   - {as: R2, sql: SHOW TASKS IN SCHEMA d.public, rows: [{name: T}, {name: U}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-ownership, show-tasks
-a new owner ends the links:
+an ownership transfer removes the links:
   - {as: ACCOUNTADMIN, sql: 'GRANT EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE r'}
   - {as: R, sql: CREATE DATABASE d}
   - CREATE TASK root AS SELECT 1

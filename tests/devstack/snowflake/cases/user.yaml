@@ -25,7 +25,7 @@ defaults:
   - {sql: CREATE USER a.b, error: '001003', sqlstate: '42000', text: unexpected '.'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/desc-user: its rows, in order
-what DESCRIBE lists:
+DESCRIBE output:
   - {as: USERADMIN, sql: CREATE USER a COMMENT = 'c'}
   - sql: DESCRIBE USER a
     columns: [property, value, default, description]
@@ -244,11 +244,11 @@ parameters:
   - {sql: ALTER USER a SET TIMEZONE = 'Mars/Base', error: '001008', sqlstate: '22023', text: TIMEZONE}
   - {sql: ALTER USER a SET DATA_RETENTION_TIME_IN_DAYS = 1, error: '001420', sqlstate: '22023', text: DATA_RETENTION_TIME_IN_DAYS}
   - {sql: SHOW PARAMETERS IN USER nope, error: '002043', sqlstate: '02000'}
-  - {as: STRANGER, sql: SHOW PARAMETERS IN USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
+  - {as: SUPPLIER, sql: SHOW PARAMETERS IN USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
 
-# https://docs.snowflake.com/en/sql-reference/sql/alter-user: what users may change on themselves
-own user:
-  - {as: STRANGER, user: U, sql: ALTER USER u SET TIMEZONE = 'UTC', effect: ["alter USER U {TIMEZONE: None -> 'UTC'}"]}
+# https://docs.snowflake.com/en/sql-reference/sql/alter-user: properties that users can change on themselves
+the session's own user:
+  - {as: SUPPLIER, user: U, sql: ALTER USER u SET TIMEZONE = 'UTC', effect: ["alter USER U {TIMEZONE: None -> 'UTC'}"]}
   - {sql: ALTER USER u SET DEFAULT_ROLE = r2 DEFAULT_WAREHOUSE = w DEFAULT_NAMESPACE = d, effect: ["alter USER U {DEFAULT_WAREHOUSE: None -> 'W', DEFAULT_NAMESPACE: None -> 'D', DEFAULT_ROLE: 'R' -> 'R2'}"]}
   - {sql: ALTER USER u UNSET TIMEZONE, effect: ["alter USER U {TIMEZONE: 'UTC' -> None}"]}
   - {sql: ALTER USER u SET COMMENT = 'x', error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'U'}
@@ -262,10 +262,10 @@ own user:
   - {sql: SHOW USER PATS, rows: [{name: MINE, user_name: U, created_by: U, status: ACTIVE}]}
   - {sql: SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS, rows: []}
 
-# https://docs.snowflake.com/en/sql-reference/sql/show-users: who sees what; https://docs.snowflake.com/en/sql-reference/sql/desc-user
+# https://docs.snowflake.com/en/sql-reference/sql/show-users: visibility; https://docs.snowflake.com/en/sql-reference/sql/desc-user
 other users:
   - {as: USERADMIN, sql: "CREATE USER a EMAIL = 'a@example.com'"}
-  - {as: STRANGER, user: U, sql: SHOW USERS LIKE 'a', rows: [{name: A, created_on: 1800000001000, login_name: null, display_name: null, email: null, disabled: null, default_secondary_roles: null, owner: USERADMIN, has_password: null, type: null}]}
+  - {as: SUPPLIER, user: U, sql: SHOW USERS LIKE 'a', rows: [{name: A, created_on: 1800000001000, login_name: null, display_name: null, email: null, disabled: null, default_secondary_roles: null, owner: USERADMIN, has_password: null, type: null}]}
   - {sql: DESCRIBE USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
   - {sql: DESCRIBE USER nope, error: '002003', sqlstate: '02000', text: User 'NOPE' does not exist or not authorized.}
   - {sql: ALTER USER a SET TIMEZONE = 'UTC', error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
@@ -273,22 +273,22 @@ other users:
   - {sql: SHOW USER PATS FOR USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
   - {sql: SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS FOR USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
   - {sql: DROP USER a, error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
-  - {sql: CREATE USER b, error: '003001', sqlstate: '42501', text: Your primary role STRANGER must have CREATE USER granted on ACCOUNT FH00001.}
+  - {sql: CREATE USER b, error: '003001', sqlstate: '42501', text: Your primary role SUPPLIER must have CREATE USER granted on ACCOUNT FH00001.}
   - {sql: COMMENT ON USER a IS 'x', error: '003001', sqlstate: '42501', text: Insufficient privileges to operate on user 'A'}
-  - {as: ACCOUNTADMIN, sql: GRANT CREATE USER ON ACCOUNT TO ROLE stranger}
-  - {sql: 'GRANT MONITOR, MODIFY PROGRAMMATIC AUTHENTICATION METHODS ON USER a TO ROLE stranger', status: Statement executed successfully.}
-  - {sql: GRANT IMPERSONATE ON USER a TO ROLE stranger, status: Statement executed successfully.}
-  - {sql: GRANT USAGE ON USER a TO ROLE stranger, error: '003008', text: Invalid object type 'USER' for privilege 'USAGE'}
+  - {as: ACCOUNTADMIN, sql: GRANT CREATE USER ON ACCOUNT TO ROLE supplier}
+  - {sql: 'GRANT MONITOR, MODIFY PROGRAMMATIC AUTHENTICATION METHODS ON USER a TO ROLE supplier', status: Statement executed successfully.}
+  - {sql: GRANT IMPERSONATE ON USER a TO ROLE supplier, status: Statement executed successfully.}
+  - {sql: GRANT USAGE ON USER a TO ROLE supplier, error: '003008', text: Invalid object type 'USER' for privilege 'USAGE'}
   - {sql: COMMENT ON USER a IS 'x', effect: ["alter USER A {COMMENT: None -> 'x'}"]}
   - {sql: COMMENT IF EXISTS ON USER nope IS 'x', effect: []}
-  - {as: STRANGER, sql: CREATE USER b, status: User B successfully created.}
-  - {sql: SHOW USERS LIKE 'b', rows: [{name: B, owner: STRANGER, login_name: B}]}
+  - {as: SUPPLIER, sql: CREATE USER b, status: User B successfully created.}
+  - {sql: SHOW USERS LIKE 'b', rows: [{name: B, owner: SUPPLIER, login_name: B}]}
   - {sql: ALTER USER a ADD PAT t, rows: [{token_name: T}]}
   - {sql: SHOW USER PATS FOR USER a, rows: [{name: T, created_by: null}]}
   - {sql: SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS FOR USER a, rows: []}
   - {as: ACCOUNTADMIN, sql: GRANT MONITOR USER ON ACCOUNT TO ROLE r2}
   - {as: R2, sql: SHOW USERS LIKE 'a', rows: [{name: A, email: a@example.com}]}
-  - {as: ACCOUNTADMIN, sql: REVOKE ALL ON USER a FROM ROLE stranger}
+  - {as: ACCOUNTADMIN, sql: REVOKE ALL ON USER a FROM ROLE supplier}
   - {sql: GRANT OWNERSHIP ON USER a TO ROLE r2, status: Statement executed successfully.}
   - {as: R2, sql: ALTER USER a SET EMAIL = 'b@example.com', effect: ["alter USER A {EMAIL: 'a@example.com' -> 'b@example.com'}"]}
 
@@ -321,7 +321,7 @@ drop and replace:
   - {sql: DROP USER IF EXISTS a, status: 'Drop statement executed successfully (A already dropped).', effect: []}
   - {sql: UNDROP USER a, error: '001003', sqlstate: '42000', text: unexpected 'USER'}
 
-# https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and the pages beside it
+# https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and related pages
 programmatic access tokens:
   - {as: USERADMIN, sql: CREATE USER a}
   - {sql: ALTER USER a ADD PROGRAMMATIC ACCESS TOKEN t, columns: [token_name, token_secret], rows: [{token_name: T}]}

@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
-a view is shown as it was written:
+a view is shown verbatim:
   - CREATE DATABASE d
   - CREATE TABLE mytable (col1 INT, col2 VARCHAR(10))
   - {sql: "CREATE VIEW myview COMMENT = 'Test view' AS SELECT col1, col2 FROM mytable", status: View MYVIEW successfully created.}
@@ -42,7 +42,7 @@ columns by name:
   - {sql: CREATE VIEW v2 (a COMMENT = 'c') AS SELECT cost FROM table1, error: '001003', text: unexpected '='}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
-types come from the query:
+column types are inferred from the query:
   - CREATE DATABASE d
   - CREATE TABLE t (a NUMBER(10,2), b VARCHAR(3), "c c" TIME(3), v VARIANT)
   - CREATE SCHEMA d.other
@@ -70,7 +70,7 @@ types come from the query:
   - {sql: CREATE OR REPLACE VIEW d.public.w AS SELECT a FROM w, error: '002003', sqlstate: 42S02, text: Object 'D.PUBLIC.W'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
-what is no view:
+invalid definitions:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - {sql: CREATE VIEW v, error: '001003', text: unexpected '<EOF>'}
@@ -84,7 +84,7 @@ what is no view:
   - {sql: CREATE VIEW v AS SELECT nothing(a) AS b FROM t, error: '002141', text: D.PUBLIC.NOTHING}
   - {sql: CREATE VIEW v AS SHOW TABLES, error: '001003', text: unexpected 'SHOW'}
   - {sql: CREATE VIEW v AS SELECT $1 AS a FROM @stage, error: '000002', sqlstate: 0A000, text: SELECT FROM a stage}
-  - {sql: CREATE VIEW v AS SELECT * FROM TABLE(f(1)), error: '000002', text: neither a table nor a view}
+  - {sql: CREATE VIEW v AS SELECT * FROM TABLE(f(1)), error: '000002', text: other than a table or view}
   - {sql: CREATE FORCE VIEW v AS SELECT a FROM t, error: '001003', text: unexpected 'FORCE'}
   - {sql: CREATE TRANSIENT VIEW v AS SELECT a FROM t, error: '001003', text: unexpected 'TRANSIENT'}
   - {sql: CREATE VIEW v COPY TAGS AS SELECT a FROM t, error: '000002', text: COPY TAGS}
@@ -107,7 +107,7 @@ recursion:
   - {sql: DESCRIBE VIEW hierarchy, rows: [{name: TITLE}, {name: EMPLOYEE_ID, type: 'NUMBER(38,0)'}, {name: MANAGER_ID}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
-the role has to be able to read the sources:
+the role must be able to read the sources:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - GRANT USAGE ON DATABASE d TO ROLE r2
@@ -119,27 +119,27 @@ the role has to be able to read the sources:
   - {as: R2, sql: CREATE VIEW d.public.v AS SELECT a FROM d.public.t, error: '003001', text: Insufficient privileges to operate on table 'T'.}
   - {as: R, sql: GRANT SELECT ON TABLE d.public.t TO ROLE r2}
   - {as: R2, sql: CREATE VIEW d.public.v AS SELECT a FROM d.public.t, status: View V successfully created.}
-  - {sql: GRANT SELECT ON VIEW d.public.v TO ROLE stranger}
+  - {sql: GRANT SELECT ON VIEW d.public.v TO ROLE supplier}
   - {as: R, sql: ALTER VIEW d.public.v SET COMMENT = 'c', error: '002003', text: View 'D.PUBLIC.V'}
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - {as: STRANGER, sql: DESCRIBE VIEW d.public.v, rows: [{name: A}]}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - {as: SUPPLIER, sql: DESCRIBE VIEW d.public.v, rows: [{name: A}]}
   - {sql: ALTER VIEW d.public.v SET COMMENT = 'c', error: '003001', text: Insufficient privileges to operate on view 'V'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-views
-secure views show their text to the owner alone:
+only the owner sees the text of a secure view:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)
   - {sql: CREATE SECURE VIEW v AS SELECT a FROM t, status: View V successfully created.}
   - CREATE VIEW w AS SELECT a FROM v
   - {sql: SHOW VIEWS LIKE 'v', rows: [{is_secure: 'true', text: CREATE SECURE VIEW v AS SELECT a FROM t}]}
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
-  - GRANT USAGE ON SCHEMA d.public TO ROLE stranger
-  - GRANT SELECT ON VIEW v TO ROLE stranger
-  - GRANT SELECT ON VIEW w TO ROLE stranger
-  - {as: STRANGER, sql: SHOW VIEWS IN SCHEMA d.public, rows: [{name: V, text: ''}, {name: W, text: CREATE VIEW w AS SELECT a FROM v}]}
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
+  - GRANT USAGE ON SCHEMA d.public TO ROLE supplier
+  - GRANT SELECT ON VIEW v TO ROLE supplier
+  - GRANT SELECT ON VIEW w TO ROLE supplier
+  - {as: SUPPLIER, sql: SHOW VIEWS IN SCHEMA d.public, rows: [{name: V, text: ''}, {name: W, text: CREATE VIEW w AS SELECT a FROM v}]}
   - {as: R, sql: ALTER VIEW d.public.v UNSET SECURE, status: Statement executed successfully.}
-  - {as: STRANGER, sql: SHOW VIEWS LIKE 'v' IN SCHEMA d.public, rows: [{is_secure: 'false', text: CREATE SECURE VIEW v AS SELECT a FROM t}]}
+  - {as: SUPPLIER, sql: SHOW VIEWS LIKE 'v' IN SCHEMA d.public, rows: [{is_secure: 'false', text: CREATE SECURE VIEW v AS SELECT a FROM t}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-view
 alter:
@@ -195,7 +195,7 @@ create or alter and or replace:
   - {sql: CREATE OR REPLACE VIEW my_table AS SELECT 1 AS a, error: '999999', text: "of type 'TABLE', not specified type 'VIEW'"}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
-a view doesn't follow its sources:
+a view does not change with its sources:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT, b INT)
   - CREATE VIEW v AS SELECT * FROM t
@@ -253,7 +253,7 @@ policies and tags:
   - {sql: ALTER VIEW v DROP ALL ROW ACCESS POLICIES, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-view
-data metric functions run by the schedule of their view:
+data metric functions use the schedule of their view:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - CREATE VIEW v AS SELECT 1 AS a

@@ -1,5 +1,5 @@
 # https://docs.snowflake.com/en/sql-reference/sql/show-schemas#usage-notes
-show lists what the role has a right on, and a right on the container is none on what is in it:
+show lists objects with a privilege, and privileges on the container do not count:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
   - CREATE SEQUENCE d.s.q
@@ -17,23 +17,23 @@ show lists what the role has a right on, and a right on the container is none on
   - {sql: SHOW GRANTS ON SEQUENCE d.s.q, error: '002003', sqlstate: '02000', text: Schema 'D.S' does not exist or not authorized.}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-privileges
-manage grants and resolve all list everything, and allow nothing else:
+MANAGE GRANTS and RESOLVE ALL list everything but allow nothing else:
   - CREATE DATABASE d
   - CREATE SEQUENCE d.public.q
   - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE r2}
-  - GRANT MANAGE GRANTS ON ACCOUNT TO ROLE stranger
+  - GRANT MANAGE GRANTS ON ACCOUNT TO ROLE supplier
   - {as: R2, sql: SHOW SEQUENCES IN SCHEMA d.public, rows: [{name: Q}]}
   - {sql: SHOW GRANTS ON SEQUENCE d.public.q, rows: [{privilege: OWNERSHIP, grantee_name: R}]}
   - {sql: DROP SEQUENCE d.public.q, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on sequence 'Q'."}
   - {sql: GRANT USAGE ON SEQUENCE d.public.q TO ROLE r2, error: '003102', sqlstate: '42501'}
-  - {as: STRANGER, sql: SHOW SEQUENCES IN SCHEMA d.public, rows: [{name: Q}]}
+  - {as: SUPPLIER, sql: SHOW SEQUENCES IN SCHEMA d.public, rows: [{name: Q}]}
   - {sql: ALTER SEQUENCE d.public.q SET COMMENT = 'c', error: '003001', sqlstate: '42501'}
   - {sql: CREATE SEQUENCE d.public.q2, error: '003001', sqlstate: '42501', text: CREATE SEQUENCE granted on SCHEMA D.PUBLIC}
   - {sql: GRANT USAGE ON SEQUENCE d.public.q TO ROLE r2, effect: [grant USAGE ON SEQUENCE D.PUBLIC.Q TO ROLE R2 BY R]}
   - {sql: SHOW GRANTS TO ROLE r, rows: [{privilege: CREATE DATABASE}, {privilege: CREATE WAREHOUSE}, {granted_on: DATABASE}, {granted_on: SCHEMA}, {granted_on: SEQUENCE}]}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_07/bcr-2339
-what show lists describe may deny:
+describe can deny an object that show lists:
   - CREATE DATABASE d
   - CREATE SEQUENCE d.public.q
   - {as: SECURITYADMIN, sql: SHOW DATABASES, rows: [{name: D}]}
@@ -41,12 +41,12 @@ what show lists describe may deny:
   - {sql: DESCRIBE SEQUENCE d.public.q, error: '002003', sqlstate: '02000', text: Sequence 'D.PUBLIC.Q'}
 
 # https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_07/bcr-2339
-before the bundle manage grants described:
+before the bundle, MANAGE GRANTS allows describe:
   - {bundles: {'2026_07': false}}
   - CREATE DATABASE d
   - {as: SECURITYADMIN, sql: DESCRIBE DATABASE d, rows: [{name: INFORMATION_SCHEMA}, {name: PUBLIC}]}
-  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: DESCRIBE DATABASE d, error: '002003', sqlstate: '02000'}
+  - {as: ACCOUNTADMIN, sql: GRANT RESOLVE ALL ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: DESCRIBE DATABASE d, error: '002003', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-privileges
 account privileges that list one kind:
@@ -56,27 +56,27 @@ account privileges that list one kind:
   - {as: R2, sql: SHOW DATABASES, rows: [{name: D}]}
   - {sql: SHOW WAREHOUSES, rows: [{name: W}]}
   - {sql: SHOW SCHEMAS IN DATABASE d, rows: []}
-  - {sql: SHOW ROLES LIKE 'stranger', rows: []}
-  - {as: ACCOUNTADMIN, sql: GRANT MONITOR ROLE ON ACCOUNT TO ROLE stranger}
-  - {as: STRANGER, sql: SHOW ROLES LIKE 'r2', rows: [{name: R2}]}
+  - {sql: SHOW ROLES LIKE 'supplier', rows: []}
+  - {as: ACCOUNTADMIN, sql: GRANT MONITOR ROLE ON ACCOUNT TO ROLE supplier}
+  - {as: SUPPLIER, sql: SHOW ROLES LIKE 'r2', rows: [{name: R2}]}
   - {sql: SHOW DATABASES, rows: []}
 
-# seen: slingdata-io/sling-cli #458, the three answers to CREATE SCHEMA side by side
-create tells what exists:
+# seen: slingdata-io/sling-cli #458, the three responses to CREATE SCHEMA
+create reveals that an object exists:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s
   - {sql: CREATE SCHEMA d.s, error: '002002', sqlstate: '42710', text: Object 'S' already exists.}
   - GRANT CREATE SCHEMA ON DATABASE d TO ROLE r2
-  - GRANT USAGE ON DATABASE d TO ROLE stranger
+  - GRANT USAGE ON DATABASE d TO ROLE supplier
   - {as: R2, sql: CREATE SCHEMA d.s, error: '003041', sqlstate: '42710', text: "already exists, but current role has no privileges on it."}
   - {sql: CREATE SCHEMA IF NOT EXISTS d.s, error: '003041', sqlstate: '42710'}
   - {sql: DROP SCHEMA IF EXISTS d.s, status: Drop statement executed successfully (S already dropped).}
-  - {as: STRANGER, sql: CREATE SCHEMA d.s, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on database 'D'."}
+  - {as: SUPPLIER, sql: CREATE SCHEMA d.s, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on database 'D'."}
   - {sql: CREATE SCHEMA IF NOT EXISTS d.s, error: '003001', sqlstate: '42501'}
   - {as: R, sql: SHOW SCHEMAS LIKE 's' IN DATABASE d, rows: [{owner: R}]}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-considerations
-accountadmin owns nothing by itself:
+ACCOUNTADMIN has no implicit ownership:
   - {as: SECURITYADMIN, sql: CREATE ROLE alone}
   - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
   - GRANT OWNERSHIP ON DATABASE d TO ROLE alone
@@ -86,13 +86,13 @@ accountadmin owns nothing by itself:
   - {sql: GRANT USAGE ON DATABASE d TO ROLE accountadmin, effect: [grant USAGE ON DATABASE D TO ROLE ACCOUNTADMIN BY ALONE]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-grants#variants
-everybody holds some database roles of snowflake:
+every role has some database roles of SNOWFLAKE:
   - sql: SHOW GRANTS TO ROLE public LIMIT 2
-    as: STRANGER
+    as: SUPPLIER
     rows: [{privilege: USAGE, granted_on: DATABASE_ROLE, name: ALERT_VIEWER, granted_to: ROLE, grantee_name: PUBLIC, grant_option: 'false', granted_by: ''}, {name: CLASSIFICATION_VIEWER}]
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-schema
-rename, swap and undrop take the right to create where the object lands:
+rename, swap and undrop require the CREATE privilege on the destination:
   - CREATE DATABASE d
   - CREATE DATABASE e
   - CREATE SCHEMA d.s
@@ -112,7 +112,7 @@ rename, swap and undrop take the right to create where the object lands:
   - {sql: ALTER SCHEMA d.s RENAME TO e.t, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-pipes, show-alerts
-show finds none of what can't be made here:
+show of types that are not emulated is empty:
   - CREATE DATABASE d
   - {sql: SHOW PIPES IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, definition, owner, notification_channel, comment, integration, pattern, error_integration, owner_role_type, invalid_reason, kind]}
   - {sql: SHOW ALERTS LIKE 'a%' IN DATABASE d STARTS WITH 'A' LIMIT 5, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment, warehouse, schedule, state, condition, action, owner_role_type]}
@@ -122,7 +122,7 @@ show finds none of what can't be made here:
   - {sql: SHOW PIPES IN DATABASE nowhere, error: '002003', sqlstate: '02000', text: Database 'NOWHERE' does not exist or not authorized.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-schemas#parameters
-like ignores case, and a backslash takes the meaning from a wildcard:
+LIKE ignores case, and a backslash escapes a wildcard:
   - CREATE DATABASE d
   - CREATE SCHEMA "a_b"
   - CREATE SCHEMA axb
@@ -134,7 +134,7 @@ like ignores case, and a backslash takes the meaning from a wildcard:
   - {sql: SHOW SCHEMAS LIKE 'a' IN DATABASE d, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-parameters#syntax
-parameters are shown of what has some:
+SHOW PARAMETERS works only for types with parameters:
   - CREATE DATABASE d
   - {sql: SHOW PARAMETERS IN ROLE r, error: '001003', sqlstate: '42000', text: unexpected 'ROLE'}
   - {sql: SHOW PARAMETERS FOR SEQUENCE d.public.q, error: '001003', sqlstate: '42000', text: unexpected 'SEQUENCE'}

@@ -27,7 +27,7 @@ all properties in create:
       - {key: STATEMENT_TIMEOUT_IN_SECONDS, value: '60', default: '172800', level: WAREHOUSE}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-warehouse
-spellings of sizes:
+synonyms of sizes:
   - CREATE WAREHOUSE w WAREHOUSE_SIZE = XSMALL
   - {sql: SHOW WAREHOUSES, rows: [{size: X-Small}]}
   - ALTER WAREHOUSE w SET WAREHOUSE_SIZE = 'x-large'
@@ -41,7 +41,7 @@ spellings of sizes:
   - {sql: ALTER WAREHOUSE w SET WAREHOUSE_SIZE = 'X5LARGE' GENERATION = '2', error: '001425', sqlstate: '22023'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-warehouse
-the most clusters of each size:
+maximum cluster count of each size:
   - CREATE WAREHOUSE w MAX_CLUSTER_COUNT = 300
   - {sql: ALTER WAREHOUSE w SET MAX_CLUSTER_COUNT = 301, error: '001422', sqlstate: '22023'}
   - ALTER WAREHOUSE w SET WAREHOUSE_SIZE = MEDIUM
@@ -59,7 +59,7 @@ the most clusters of each size:
   - {sql: CREATE WAREHOUSE v WAREHOUSE_SIZE = X5LARGE MAX_CLUSTER_COUNT = 11, error: '001425', sqlstate: '22023'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-warehouse
-a resize can be waited for:
+a resize can wait for completion:
   - {sql: CREATE WAREHOUSE w WAREHOUSE_SIZE = SMALL WAIT_FOR_COMPLETION = TRUE, error: '001420', sqlstate: '22023'}
   - CREATE WAREHOUSE w
   - ALTER WAREHOUSE w SET WAREHOUSE_SIZE = SMALL WAIT_FOR_COMPLETION = TRUE
@@ -85,7 +85,7 @@ values out of range or of the wrong type:
   - {sql: SHOW WAREHOUSES, rows: []}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-warehouse
-what the grammar does not have:
+invalid syntax is rejected:
   - {sql: CREATE TRANSIENT WAREHOUSE w, error: '001003', sqlstate: '42000'}
   - {sql: CREATE WAREHOUSE w COLOUR = 1, error: '001420', text: for 'WAREHOUSE'}
   - {sql: CREATE WAREHOUSE w DATA_RETENTION_TIME_IN_DAYS = 1, error: '001420', sqlstate: '22023'}
@@ -129,7 +129,7 @@ suspend and resume:
   - {sql: ALTER WAREHOUSE w STOP, error: '001003', sqlstate: '42000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-warehouse
-what each privilege allows:
+operations that each privilege allows:
   - CREATE WAREHOUSE w
   - GRANT OPERATE ON WAREHOUSE w TO ROLE r2
   - {as: R2, sql: ALTER WAREHOUSE w SUSPEND}
@@ -145,7 +145,7 @@ what each privilege allows:
   - DROP WAREHOUSE v
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-warehouse
-resource monitors are for accountadmin:
+assigning a resource monitor requires ACCOUNTADMIN:
   - CREATE WAREHOUSE w
   - {sql: ALTER WAREHOUSE w SET RESOURCE_MONITOR = "rm", error: '003001', sqlstate: '42501'}
   - {sql: ALTER WAREHOUSE w UNSET RESOURCE_MONITOR, error: '003001', sqlstate: '42501'}
@@ -211,7 +211,7 @@ an adaptive warehouse is enabled and disabled:
   - {sql: SHOW WAREHOUSES, rows: [{state: ENABLED}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-warehouse
-who may change the tables of an interactive warehouse:
+privileges for changing the tables of an interactive warehouse:
   - CREATE INTERACTIVE WAREHOUSE i
   - {sql: SHOW WAREHOUSES, rows: [{auto_suspend: null, auto_resume: 'false', max_cluster_count: 1}]}
   - {sql: ALTER WAREHOUSE i SET MAX_CLUSTER_COUNT = 11, error: '001425', sqlstate: '22023'}
@@ -219,23 +219,23 @@ who may change the tables of an interactive warehouse:
   - {as: R2, sql: ALTER WAREHOUSE i ADD TABLES (t), error: '003001', text: must have MANAGE ATTACHED TABLES}
   - {as: R, sql: GRANT MODIFY ON WAREHOUSE i TO ROLE r2}
   - {as: R2, sql: ALTER WAREHOUSE i ADD TABLES (d.s.t), error: '002003', sqlstate: '02000'}
-  - {as: R, sql: GRANT MANAGE ATTACHED TABLES ON WAREHOUSE i TO ROLE stranger}
-  - {as: STRANGER, sql: ALTER WAREHOUSE i DROP TABLES (d.s.t), error: '002003', sqlstate: '02000'}
+  - {as: R, sql: GRANT MANAGE ATTACHED TABLES ON WAREHOUSE i TO ROLE supplier}
+  - {as: SUPPLIER, sql: ALTER WAREHOUSE i DROP TABLES (d.s.t), error: '002003', sqlstate: '02000'}
   - {sql: ALTER WAREHOUSE i SET COMMENT = 'c', error: '003001', text: must have MODIFY}
-  - {as: ACCOUNTADMIN, sql: REVOKE MANAGE ATTACHED TABLES ON WAREHOUSE i FROM ROLE stranger}
-  - GRANT MANAGE WAREHOUSES ON ACCOUNT TO ROLE stranger
-  - {as: STRANGER, sql: ALTER WAREHOUSE i ADD TABLES (d.s.t), error: '002003', sqlstate: '02000'}
+  - {as: ACCOUNTADMIN, sql: REVOKE MANAGE ATTACHED TABLES ON WAREHOUSE i FROM ROLE supplier}
+  - GRANT MANAGE WAREHOUSES ON ACCOUNT TO ROLE supplier
+  - {as: SUPPLIER, sql: ALTER WAREHOUSE i ADD TABLES (d.s.t), error: '002003', sqlstate: '02000'}
   - {as: R, sql: CREATE WAREHOUSE w}
   - {sql: ALTER WAREHOUSE w ADD TABLES (t), error: '999999', text: interactive warehouses only}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-or-alter
-create or alter keeps what runs and resets the rest:
+create or alter keeps the running state and resets the rest:
   - CREATE WAREHOUSE w AUTO_SUSPEND = 60 COMMENT = 'c' INITIALLY_SUSPENDED = TRUE
   - CREATE OR ALTER WAREHOUSE w WAREHOUSE_SIZE = SMALL
   - {sql: SHOW WAREHOUSES, rows: [{auto_suspend: 600, comment: '', size: Small, state: SUSPENDED, created_on: 1800000001000}]}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-warehouse
-standard edition lacks columns and features:
+Standard edition lacks columns and features:
   - {edition: STANDARD}
   - CREATE WAREHOUSE w
   - {sql: CREATE WAREHOUSE v MAX_CLUSTER_COUNT = 2, error: '001423', text: "feature 'MULTI_CLUSTER_WAREHOUSES' not enabled"}
@@ -248,20 +248,20 @@ standard edition lacks columns and features:
               query_throughput_multiplier, tables]
 
 # https://docs.snowflake.com/en/sql-reference/sql/show-warehouses
-who sees a warehouse:
+visibility:
   - CREATE WAREHOUSE w
-  - {as: STRANGER, sql: SHOW WAREHOUSES, rows: []}
+  - {as: SUPPLIER, sql: SHOW WAREHOUSES, rows: []}
   - {sql: CREATE WAREHOUSE w, error: '003001', sqlstate: '42501'}
   - {sql: USE WAREHOUSE w, error: '002043', sqlstate: '02000'}
-  - {as: ACCOUNTADMIN, sql: 'GRANT MANAGE WAREHOUSES, CREATE WAREHOUSE ON ACCOUNT TO ROLE stranger'}
-  - {as: STRANGER, sql: SHOW WAREHOUSES, rows: [{name: W}]}
+  - {as: ACCOUNTADMIN, sql: 'GRANT MANAGE WAREHOUSES, CREATE WAREHOUSE ON ACCOUNT TO ROLE supplier'}
+  - {as: SUPPLIER, sql: SHOW WAREHOUSES, rows: [{name: W}]}
   - {sql: CREATE WAREHOUSE w, error: '002002', sqlstate: '42710'}
   - ALTER WAREHOUSE w SUSPEND
   - ALTER WAREHOUSE w SET COMMENT = 'managed'
   - {sql: DROP WAREHOUSE w, error: '003001', sqlstate: '42501'}
 
 # https://docs.snowflake.com/en/user-guide/warehouses-overview#label-auto-suspend-and-auto-resume
-a warehouse suspends itself when nobody uses it:
+an idle warehouse suspends itself:
   - CREATE WAREHOUSE w AUTO_SUSPEND = 60
   - CREATE WAREHOUSE never AUTO_SUSPEND = 0
   - {later: 59, sql: SHOW WAREHOUSES, rows: [{name: NEVER, state: STARTED}, {name: W, state: STARTED}]}
@@ -406,7 +406,7 @@ generations:
     text: invalid value 'MEMORY_2X' for property 'RESOURCE_CONSTRAINT'
 
 # https://docs.snowflake.com/en/user-guide/intro-editions
-standard edition has no adaptive warehouses:
+Standard edition has no adaptive warehouses:
   - {edition: STANDARD}
   - {sql: CREATE ADAPTIVE WAREHOUSE a, error: '000002', sqlstate: 0A000, text: Unsupported feature 'ADAPTIVE WAREHOUSE'}
   - {sql: CREATE WAREHOUSE a WAREHOUSE_TYPE = 'ADAPTIVE', error: '000002', sqlstate: 0A000, text: Unsupported feature 'ADAPTIVE WAREHOUSE'}
@@ -418,7 +418,7 @@ standard edition has no adaptive warehouses:
     text: invalid property 'SCALING_POLICY'; feature 'MULTI_CLUSTER_WAREHOUSES' not enabled
 
 # https://docs.snowflake.com/en/sql-reference/sql/alter-warehouse
-what alter does and names:
+effects and messages of alter:
   - CREATE WAREHOUSE w AUTO_SUSPEND = 60
   - sql: ALTER WAREHOUSE w SET AUTO_RESUME = FALSE MIN_CLUSTER_COUNT = 2 MAX_CLUSTER_COUNT = 4 SCALING_POLICY = 'ECONOMY'
     effect:

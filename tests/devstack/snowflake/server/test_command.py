@@ -61,7 +61,7 @@ def free_port() -> int:
 
 def readme_blocks(language: str) -> list[str]:
     """Return the code blocks of one language from the README's section on the emulator."""
-    section = README.read_text().split("## The Snowflake endpoint alone\n")[1].split("\n## ")[0]
+    section = README.read_text().split("## The Snowflake emulator\n")[1].split("\n## ")[0]
     return re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL)
 
 
@@ -103,7 +103,7 @@ async def test_unknown_option_prints_usage(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("option", "message"),
     [
-        (f"--cert={__file__}", "--cert, --key and --ca go together"),
+        (f"--cert={__file__}", "--cert, --key and --ca must be used together"),
         ("--seed=none.yaml", "does not exist"),
         ("--control-token-file=none", "does not exist"),
         ("--port=70000", "less than or equal to 65535"),
@@ -122,7 +122,7 @@ def test_invalid_option_is_rejected_with_reason(tmp_path: Path, option: str, mes
         ("accounts: [{users: {U: {roles: [NOBODY]}}}]", "no such role: NOBODY"),
         ("accounts: [{roles: {R: {owner: NOBODY}}}]", "no such role: NOBODY"),
         ("accounts: [{users: {U: {rsa_public_key: AAAA}}}]", "users.U.rsa_public_key"),
-        ("accounts: [{name: A}, {name: B}]", "the locator FH00001, already"),
+        ("accounts: [{name: A}, {name: B}]", "the locator FH00001 already exists"),
         ("accounts: [{statements: [CREATE THING]}]", "account DEVSTACK, CREATE THING: SQL compilation error"),
     ],
 )

@@ -293,7 +293,7 @@ def test_delays_are_deterministic_for_a_seed() -> None:
     "fields", [{"action": "error", "seconds": 1}, {"action": "hang", "number": 1}, {"action": "delay", "status": 503}]
 )
 def test_fault_with_inapplicable_field_is_rejected(fields: dict[str, Any]) -> None:
-    with pytest.raises(ValueError, match="without effect"):
+    with pytest.raises(ValueError, match="not used by the action"):
         Fault.model_validate(fields)
 
 

@@ -1,4 +1,4 @@
-# Somebody made this database by hand, long before Freehold came.
+# This database was created manually, before Freehold was installed.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:

@@ -1,4 +1,4 @@
-# So does a colleague in team A, who may be told by whom it is owned.
+# A second resource in team A declares the same database. The denial names the owner.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:

@@ -1,4 +1,4 @@
-# Team B wants a database of the same name in the same account.
+# Team B declares a database with the same name in the same account.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:

@@ -1,4 +1,4 @@
-# What team A declares: compute, a database, and a schema in it.
+# Team A's resources: a warehouse, a database and a schema.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Warehouse
 metadata:

@@ -85,7 +85,8 @@ class PostgresDemo(BaseDemo):
             ExpectationError: The wait timed out.
         """
         self.run(
-            f"kubectl wait {' '.join(resources)} --namespace {namespace} --for=condition=Ready --timeout={TIMEOUT_SECONDS}s"
+            f"kubectl wait {' '.join(resources)} --namespace {namespace} --for=condition=Ready "
+            f"--timeout={TIMEOUT_SECONDS}s"
         )
 
     def save_diagnostics(self) -> Path:

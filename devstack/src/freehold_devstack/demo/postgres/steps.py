@@ -35,14 +35,14 @@ def install(demo: PostgresDemo) -> None:
         " --set image.registry=registry.example --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
     )
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
-    demo.screen.explain("The platform team says what clusters are like:")
+    demo.screen.explain("The platform team defines a cluster class:")
     demo.run("kubectl apply -f class.yaml")
 
 
 def declare(demo: PostgresDemo) -> None:
     """Declare a cluster and two databases"""
     demo.screen.explain(
-        "One team runs a cluster; the shop has its databases there, and never sees the superuser's Secret:"
+        "One team runs a cluster. The shop team has databases in it, without access to the superuser's Secret:"
     )
     demo.run("kubectl create namespace data")
     demo.run("kubectl create namespace shop")
@@ -57,7 +57,7 @@ def declare(demo: PostgresDemo) -> None:
 def reject_second_owner(demo: PostgresDemo) -> None:
     """Reject a second owner at kubectl apply"""
     demo.run("kubectl create namespace billing")
-    demo.screen.explain("Billing asks for a role of the shop's, and with it for the shop's data:")
+    demo.screen.explain("The billing team declares a role that the shop team owns, which would expose the shop's data:")
     error = demo.run("kubectl apply -f second-owner.yaml", exit_code=1)
     demo.expect('"catalog_rw"' in error and "PostgresDatabase" in error, "the role's name and the owner's kind")
     demo.expect("shop" not in error, "nothing about resources of another namespace")
@@ -69,24 +69,24 @@ def log_in(demo: PostgresDemo) -> None:
     demo.run("kubectl apply -f application.yaml")
     demo.wait_ready("shop", "pod/application")
     _run_as_application(demo, "INSERT INTO items (name) VALUES ('teapot') RETURNING *, current_user")
-    demo.screen.explain("It reads and writes its own data, and no more:")
+    demo.screen.explain("The application can read and write only its own data:")
     error = _run_as_application(demo, "DROP TABLE items", exit_code=1)
-    demo.expect("must be owner" in error, "the table to be the owner's alone to drop")
+    demo.expect("must be owner" in error, "DROP TABLE to be denied")
     error = _run_as_application(demo, r"\connect analytics", exit_code=1)
-    demo.expect("permission denied for database" in error, "the other database to be closed to it")
+    demo.expect("permission denied for database" in error, "access to the other database to be denied")
 
 
 def correct_drift(demo: PostgresDemo) -> None:
     """Correct drift"""
-    demo.screen.explain("An edit of CloudNativePG's Cluster is taken back at once:")
+    demo.screen.explain("An edit of CloudNativePG's Cluster is reverted immediately:")
     edit = '{"spec": {"primaryUpdateMethod": "switchover"}}'
     demo.run(f"kubectl patch {CNPG_CLUSTER} --namespace data --type merge --patch '{edit}'")
     demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=jsonpath={{.spec.primaryUpdateMethod}}=restart")
     demo.show_sql(demo.login("shop", "app-catalog", "admin"), "REVOKE SELECT ON items FROM catalog_rw")
-    demo.screen.explain("Freehold would see that within its resync interval, five minutes; it can be told to look now:")
+    demo.screen.explain("Freehold checks for drift every five minutes. An annotation requests a check now:")
     demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/reconcile-now=please")
     application = demo.login("shop", "app-catalog", "rw")
-    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), 60, "the privilege to be back")
+    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), 60, "the privilege to be restored")
     _run_as_application(demo, "SELECT * FROM items")
 
 
@@ -107,25 +107,23 @@ def kill_node(demo: PostgresDemo) -> None:
     node = pod["spec"]["nodeName"]
     superuser = replace(demo.superuser("data", "orders"), database="catalog")
     demo.sql(superuser, BLOCK_GRANTS_SQL.format(address=pod["status"]["podIP"]))
-    demo.screen.explain("The shop asks for a role that only reads; a trigger holds Freehold's transaction open for us:")
+    demo.screen.explain("The shop team requests a read-only role. A trigger keeps Freehold's transaction open:")
     patch = '[{"op": "add", "path": "/spec/databases/0/readOnlyRole", "value": true}]'
     demo.run(f"kubectl patch postgresdatabase/app --namespace shop --type json --patch '{patch}'")
     demo.wait_for(
-        lambda: "catalog_ro" in demo.sql(superuser, BLOCKED_QUERIES_SQL), TIMEOUT_SECONDS, "the GRANT to be under way"
+        lambda: "catalog_ro" in demo.sql(superuser, BLOCKED_QUERIES_SQL), TIMEOUT_SECONDS, "the GRANT to be running"
     )
     demo.show_sql(superuser, BLOCKED_QUERIES_SQL)
     demo.cluster.stop_component(node)
-    demo.screen.explain(
-        f"{node} is gone, with {primary}. CloudNativePG promotes a standby, and Freehold finishes there:"
-    )
+    demo.screen.explain(f"{node} and {primary} are down. CloudNativePG promotes a standby, and Freehold retries there:")
     demo.wait_for(lambda: _current_primary(demo) != primary, TIMEOUT_SECONDS, "a standby to be promoted")
     demo.wait_ready("shop", "postgresdatabase/app")
     demo.run("kubectl get postgres --all-namespaces")
     reader = demo.login("shop", "app-catalog", "ro")
     demo.show_sql(reader, "SELECT * FROM items")
-    demo.expect(demo.sql(reader, "TABLE items") == "1|teapot", "the new role to read what was committed before")
+    demo.expect(demo.sql(reader, "TABLE items") == "1|teapot", "the new role to read the committed row")
     _run_as_application(demo, "INSERT INTO items (name) VALUES ('cup')")
-    demo.screen.explain(f"{node} comes back, and {primary} with it, as a standby:")
+    demo.screen.explain(f"{node} restarts, and {primary} rejoins as a standby:")
     demo.cluster.start_component(node)
     demo.wait_ready("data", "postgrescluster/orders")
     demo.run("kubectl get postgrescluster/orders --namespace data")
@@ -140,8 +138,10 @@ def delete(demo: PostgresDemo) -> None:
     demo.show_sql(superuser, "SELECT datname FROM pg_database WHERE NOT datistemplate")
     names = demo.sql(superuser, "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles").split()
     remaining = [name for name in names if name.startswith(("catalog", "analytics"))]
-    demo.expect(remaining == ["catalog_copy"], "the stranger's database, and no database or role of the shop's")
-    demo.expect(not demo.kubectl_json("get", "secrets", "--namespace=shop")["items"], "no Secret left to the shop")
+    demo.expect(remaining == ["catalog_copy"], "only the unmanaged database to remain")
+    demo.expect(
+        not demo.kubectl_json("get", "secrets", "--namespace=shop")["items"], "no Secret left in the namespace shop"
+    )
     demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
     demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=delete")
     demo.run("kubectl get claims")

@@ -32,12 +32,12 @@ class AccessTokenAuthenticator:
         """
         user, token = self._find_token(login.token)
         if str(user.properties["LOGIN_NAME"]) != login.login_name.upper():
-            raise _invalid_token_error(f"it is a token of {user.name}")
+            raise _invalid_token_error(f"the token belongs to {user.name}")
         if token["DISABLED"]:
-            raise _invalid_token_error("it is disabled")
+            raise _invalid_token_error("the token is disabled")
         expires = token["EXPIRES_AT"]
         if isinstance(expires, int) and expires <= now * 1000:
-            raise _invalid_token_error("it has expired")
+            raise _invalid_token_error("the token has expired")
         role = token["ROLE_RESTRICTION"]
         if role is None:
             return AuthResult(require_enabled(user))

@@ -78,8 +78,7 @@ class Authenticator:
 
     def _record_login(self, user: CatalogObject, now: float) -> CatalogObject:
         """Record the login time and clear any lock."""
-        properties = {**user.properties, "LAST_SUCCESS_LOGIN": int(now * 1000), "LOCKED_UNTIL": None}
-        return self._catalog.update(user, replace(user, properties=properties))
+        return self._catalog.set_properties(user, {"LAST_SUCCESS_LOGIN": int(now * 1000), "LOCKED_UNTIL": None})
 
     def _effective_policy(self, user: CatalogObject) -> LoginPolicy:
         """Return the user's login policy. A network policy attached in the catalog overrides the seeded one."""

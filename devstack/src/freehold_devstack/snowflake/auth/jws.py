@@ -1,6 +1,7 @@
 """Parsing, verifying and signing JSON Web Tokens and keys (RFC 7515, 7517 to 7519), with RSA or EC keys."""
 
 import base64
+import hashlib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, TypeVar
@@ -14,6 +15,9 @@ from cryptography.hazmat.primitives.serialization import load_der_public_key
 
 PublicKey = rsa.RSAPublicKey | ec.EllipticCurvePublicKey
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
+
+CLOCK_SKEW_SECONDS = 60
+"""Tolerance for an `iat` in the future."""
 
 _RSA_DIGESTS = {"RS256": hashes.SHA256(), "RS384": hashes.SHA384(), "RS512": hashes.SHA512()}
 
@@ -101,8 +105,8 @@ class Jwt:
                 key.verify(encode_dss_signature(*numbers), self._signed, ec.ECDSA(curve.digest))
                 return
         except InvalidSignature:
-            raise InvalidTokenError("the signature does not fit the key") from None
-        raise InvalidTokenError(f"algorithm {algorithm} does not fit the key")
+            raise InvalidTokenError("the signature does not match the key") from None
+        raise InvalidTokenError(f"algorithm {algorithm} does not match the key")
 
     def claim(self, name: str, kind: type[_T]) -> _T:
         """Return a required claim.
@@ -122,11 +126,10 @@ class Jwt:
         values = audience if isinstance(audience, list) else [audience]
         return frozenset(each for each in values if isinstance(each, str))
 
-    def check_times(self, now: float, *, skew: float, max_age: float | None = None) -> None:
+    def check_times(self, now: float, *, max_age: float | None = None) -> None:
         """Check `iat` and `exp`.
 
         Args:
-            skew: Seconds by which `iat` may be in the future.
             max_age: Seconds after `iat` at which the token expires, regardless of `exp`.
 
         Raises:
@@ -134,10 +137,15 @@ class Jwt:
             InvalidTokenError: `iat` is in the future, or a claim is missing.
         """
         issued, expires = self.claim("iat", int), self.claim("exp", int)
-        if issued > now + skew:
+        if issued > now + CLOCK_SKEW_SECONDS:
             raise InvalidTokenError("iat is in the future")
         if now >= (expires if max_age is None else min(expires, issued + max_age)):
             raise ExpiredTokenError("the token has expired")
+
+
+def fingerprint(der: bytes) -> str:
+    """Return the fingerprint of a DER-encoded public key, in Snowflake's format."""
+    return f"SHA256:{base64.b64encode(hashlib.sha256(der).digest()).decode()}"
 
 
 def sign(claims: Mapping[str, object], key: PrivateKey, **header: str) -> str:
@@ -171,7 +179,7 @@ def read_der(der: bytes) -> PublicKey:
 
 def _curve(key: ec.EllipticCurvePublicKey | ec.EllipticCurvePrivateKey) -> _Curve:
     if key.curve.name not in _CURVES:
-        raise UnsupportedKeyError(f"an EC key on the curve {key.curve.name}")
+        raise UnsupportedKeyError(f"unsupported EC curve {key.curve.name}")
     return _CURVES[key.curve.name]
 
 
@@ -202,8 +210,8 @@ def read_jwk(entry: Mapping[str, object]) -> PublicKey:
                 x, y = (int.from_bytes(_decode(str(entry[name])), "big") for name in "xy")
                 return ec.EllipticCurvePublicNumbers(x, y, curve.curve).public_key()
     except KeyError as error:
-        raise ValueError(f"a JSON web key without {error.args[0]}") from None
-    raise ValueError(f"a JSON web key of the type {entry['kty']}")
+        raise ValueError(f"the JSON web key has no {error.args[0]}") from None
+    raise ValueError(f"unsupported JSON web key type {entry['kty']}")
 
 
 def _encode_int(value: int) -> str:

@@ -1,7 +1,6 @@
 """Key pair authentication: JWTs signed with a key registered for the user."""
 
 import base64
-import hashlib
 import uuid
 
 from freehold_devstack.snowflake.auth import jws
@@ -13,8 +12,6 @@ from freehold_devstack.snowflake.sql.errors import LoginError
 
 MAX_TOKEN_LIFETIME_SECONDS = 3600
 """Maximum token lifetime counted from `iat`, regardless of `exp`."""
-CLOCK_SKEW_SECONDS = 60
-"""Tolerance for an `iat` in the future."""
 
 KEY_PROPERTIES = ("RSA_PUBLIC_KEY", "RSA_PUBLIC_KEY_2")
 """User properties that hold the public keys, stored verbatim."""
@@ -55,12 +52,12 @@ class KeyPairAuthenticator:
         token = jws.Jwt.parse(login.token)
         subject = token.claim("sub", str)
         if subject not in {f"{name}.{user.properties['LOGIN_NAME']}" for name in self._identity.names}:
-            raise InvalidTokenError(f"sub {subject} is not this account and user")
+            raise InvalidTokenError(f"sub {subject} does not match this account and user")
         prefix, _, fingerprint = token.claim("iss", str).rpartition(".SHA256:")
         if prefix != subject:
             raise InvalidTokenError(f"iss {token.claims['iss']} does not begin with sub {subject}")
         key = _registered_key(user, fingerprint)
-        token.check_times(now, skew=CLOCK_SKEW_SECONDS, max_age=MAX_TOKEN_LIFETIME_SECONDS)
+        token.check_times(now, max_age=MAX_TOKEN_LIFETIME_SECONDS)
         token.verify(key)
         return user
 
@@ -71,6 +68,6 @@ def _registered_key(user: CatalogObject, fingerprint: str) -> jws.PublicKey:
         if not stored:
             continue
         der = decode_key(str(stored))
-        if base64.b64encode(hashlib.sha256(der).digest()).decode() == fingerprint:
+        if jws.fingerprint(der) == f"SHA256:{fingerprint}":
             return jws.read_der(der)
     raise InvalidTokenError(f"no public key of the user has the fingerprint {fingerprint}")

@@ -11,9 +11,6 @@ from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.sql.errors import LoginError
 
-CLOCK_SKEW_SECONDS = 60
-"""Tolerance for an `iat` in the future."""
-
 _ROLE_SCOPE_PREFIX = "session:role:"
 _ANY_ROLE_SCOPE = "session:role-any"
 
@@ -87,9 +84,9 @@ class OAuthAuthenticator:
         integration = self._integrations.get(self._issuers.verify(token))
         if integration is None:
             raise InvalidTokenError(f"no security integration has the issuer {token.claims['iss']}")
-        token.check_times(now, skew=CLOCK_SKEW_SECONDS)
+        token.check_times(now)
         if integration.audiences.isdisjoint(token.audiences):
-            raise InvalidTokenError(f"aud {sorted(token.audiences)} is none of {sorted(integration.audiences)}")
+            raise InvalidTokenError(f"aud {sorted(token.audiences)} is not in {sorted(integration.audiences)}")
         return integration, token
 
     def _map_user(self, integration: ExternalOAuth, token: jws.Jwt) -> CatalogObject:

@@ -4,7 +4,6 @@ import hashlib
 import hmac
 import secrets
 from collections import Counter
-from dataclasses import replace
 
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, check_lock, find_user, require_enabled
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
@@ -63,4 +62,4 @@ class PasswordAuthenticator:
         if self._failures[user.id] == MAX_FAILED_ATTEMPTS:
             del self._failures[user.id]
             lock = {"LOCKED_UNTIL": int((now + LOCK_SECONDS) * 1000)}
-            self._catalog.update(user, replace(user, properties={**user.properties, **lock}))
+            self._catalog.set_properties(user, lock)

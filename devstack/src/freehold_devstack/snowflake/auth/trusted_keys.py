@@ -32,4 +32,4 @@ class TrustedIssuers:
             except InvalidTokenError:
                 continue
             return url
-        raise InvalidTokenError(f"no key of the issuer {url} has signed it")
+        raise InvalidTokenError(f"the token is not signed by a key of the issuer {url}")

@@ -13,8 +13,6 @@ from freehold_devstack.snowflake.sql.values import Value
 PROPERTY = "WORKLOAD_IDENTITY"
 DEFAULT_AUDIENCE = "snowflakecomputing.com"
 """Required `aud` value for a user without an audience list."""
-CLOCK_SKEW_SECONDS = 60
-"""Tolerance for an `iat` in the future."""
 
 
 class WorkloadIdentityAuthenticator:
@@ -38,15 +36,17 @@ class WorkloadIdentityAuthenticator:
 
     def _verify_token(self, login: LoginAttempt, now: float) -> CatalogObject:
         if login.provider != "OIDC":
-            raise InvalidTokenError(f"the endpoint checks no attestation of {login.provider or 'nobody'}")
+            raise InvalidTokenError(
+                f"the emulator cannot verify attestations of {login.provider or 'an unnamed provider'}"
+            )
         token = jws.Jwt.parse(login.token)
         issuer, subject = self._issuers.verify(token), token.claim("sub", str)
-        token.check_times(now, skew=CLOCK_SKEW_SECONDS)
+        token.check_times(now)
         for user in self._catalog.members("USER"):
             workload = user.properties.get(PROPERTY)
             if isinstance(workload, Mapping) and _matches_identity(workload, issuer, subject):
                 if token.audiences.isdisjoint(_audiences(workload)):
-                    raise InvalidTokenError(f"aud {sorted(token.audiences)} is none that {user.name} takes")
+                    raise InvalidTokenError(f"aud {sorted(token.audiences)} is not accepted for {user.name}")
                 return user
         raise InvalidTokenError(f"no user has the issuer {issuer} and the subject {subject}")
 

@@ -41,7 +41,8 @@ def _format_change(change: RecordChange, catalog: Catalog) -> str:
             return f"revoke {_format_grant(grant, catalog, 'FROM')}"
         case None, CatalogObject() as after:
             attributes = {name: value for name, value in _attributes(after, catalog).items() if _is_set(value)}
-            return f"create {_format_object(after, catalog)}{_in_braces(_format_attribute(name, attributes[name]) for name in attributes)}"
+            details = _in_braces(_format_attribute(name, attributes[name]) for name in attributes)
+            return f"create {_format_object(after, catalog)}{details}"
         case CatalogObject() as before, CatalogObject() as after:
             return _format_update(before, after, catalog)
         case _:

@@ -275,15 +275,25 @@ class Context:
         return obj
 
     def resolve_reference(self, kind: str, name: Name, verb: str) -> CatalogObject:
-        """Like `resolve`, but also accept a kind that the emulator does not implement. Such objects are always missing."""
+        """Like `resolve`, but also accept a kind that is not emulated. Such objects are always missing."""
         if kind not in self.types:
             raise self.missing(kind, format_name(name))
         return self.resolve(self.types[kind], name, verb)
+
+    def visible_warehouse(self, name: str) -> CatalogObject | None:
+        """Return the warehouse with this exact name, or None if it is missing or not visible."""
+        warehouse = self.catalog.find("WAREHOUSE", name)
+        return warehouse if warehouse is not None and self.can_see(warehouse) else None
 
     def require_provided(self, kind: str, name: Name) -> None:
         """Raise 002003 unless the seed provides this object of a kind that the emulator cannot create."""
         if (kind, name) not in self.identity.provided:
             raise self.missing(kind, format_name(name))
+
+    @property
+    def user_name(self) -> str | None:
+        """The name of the session's user, or None if the session has no user."""
+        return None if self.session.user is None else self.catalog[self.session.user].name
 
     def owner_name(self, obj: CatalogObject) -> str:
         """Return the owner as SHOW prints it: empty for system objects."""
@@ -303,7 +313,7 @@ class Context:
         return effective_value(self.catalog, obj, name)
 
     def retention(self, obj: CatalogObject) -> int:
-        """Return the retention time in days: at most 1 for a transient object, 0 for a database created from a share."""
+        """Return the retention time in days: at most 1 for a transient object, 0 for a database from a share."""
         if obj.properties.get("ORIGIN"):
             return 0
         days = int(self.parameter(obj, "DATA_RETENTION_TIME_IN_DAYS").value or 0)

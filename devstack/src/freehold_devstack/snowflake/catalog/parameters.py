@@ -107,13 +107,15 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "OFF",
             "log messages and trace events that Snowflake Scripting adds",
         ),
-        ParameterDefinition("SUSPEND_TASK_AFTER_NUM_FAILURES", Integer(0), 10, "failures in a row that suspend a task"),
+        ParameterDefinition(
+            "SUSPEND_TASK_AFTER_NUM_FAILURES", Integer(0), 10, "consecutive failures after which a task is suspended"
+        ),
         ParameterDefinition("TASK_AUTO_RETRY_ATTEMPTS", Integer(0, 30), 0, "automatic retries of a task graph"),
         ParameterDefinition(
             "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE",
             Choice(WAREHOUSE_SIZES),
             "Medium",
-            "first size of a serverless task",
+            "initial warehouse size of a serverless task",
         ),
         ParameterDefinition("USER_TASK_TIMEOUT_MS", Integer(0, 604_800_000), 3_600_000, "time limit of a task run"),
         ParameterDefinition(
@@ -132,7 +134,7 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "STATEMENT_TIMEOUT_IN_SECONDS", Integer(0, 604_800), 172_800, "time limit of a running statement"
         ),
         ParameterDefinition(
-            "FALLBACK_WAREHOUSE", ObjectReference("WAREHOUSE"), "", "warehouse that takes what times out here"
+            "FALLBACK_WAREHOUSE", ObjectReference("WAREHOUSE"), "", "warehouse that retries statements that time out"
         ),
         ParameterDefinition(
             "NETWORK_POLICY",
@@ -140,24 +142,26 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "",
             "Network policy assigned for the given target.",
         ),
-        ParameterDefinition("ABORT_DETACHED_QUERY", Boolean(), False, "end queries whose client has gone"),
+        ParameterDefinition("ABORT_DETACHED_QUERY", Boolean(), False, "abort queries whose client has disconnected"),
         ParameterDefinition("AUTOCOMMIT", Boolean(), True, "commit each statement"),
         ParameterDefinition("CLIENT_SESSION_KEEP_ALIVE", Boolean(), False, "keep the session alive while idle"),
         ParameterDefinition(
             "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY", Integer(900, 3600), 3600, "seconds between heartbeats"
         ),
         ParameterDefinition("CLIENT_TELEMETRY_ENABLED", Boolean(), False, "let the driver send telemetry"),
-        ParameterDefinition("DATE_OUTPUT_FORMAT", Text(), "YYYY-MM-DD", "how dates are printed"),
-        ParameterDefinition("LOCK_TIMEOUT", Integer(0), 43_200, "time limit of waiting for a lock"),
-        ParameterDefinition("MULTI_STATEMENT_COUNT", Integer(0), 1, "number of statements in a request; 0 is any"),
-        ParameterDefinition("QUERY_TAG", Text(max_length=2000), "", "text that marks the statements of the session"),
-        ParameterDefinition("ROWS_PER_RESULTSET", Integer(0), 0, "maximum number of rows in a result"),
-        ParameterDefinition("TIMESTAMP_LTZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_LTZ is printed"),
+        ParameterDefinition("DATE_OUTPUT_FORMAT", Text(), "YYYY-MM-DD", "output format of dates"),
+        ParameterDefinition("LOCK_TIMEOUT", Integer(0), 43_200, "lock wait timeout"),
         ParameterDefinition(
-            "TIMESTAMP_NTZ_OUTPUT_FORMAT", Text(), "YYYY-MM-DD HH24:MI:SS.FF3", "how TIMESTAMP_NTZ is printed"
+            "MULTI_STATEMENT_COUNT", Integer(0), 1, "number of statements in a request; 0 allows any number"
         ),
-        ParameterDefinition("TIMESTAMP_OUTPUT_FORMAT", Text(), _TIMESTAMP_FORMAT, "how timestamps are printed"),
-        ParameterDefinition("TIMESTAMP_TZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_TZ is printed"),
+        ParameterDefinition("QUERY_TAG", Text(max_length=2000), "", "tag for the statements of the session"),
+        ParameterDefinition("ROWS_PER_RESULTSET", Integer(0), 0, "maximum number of rows in a result"),
+        ParameterDefinition("TIMESTAMP_LTZ_OUTPUT_FORMAT", Text(), "", "output format of TIMESTAMP_LTZ"),
+        ParameterDefinition(
+            "TIMESTAMP_NTZ_OUTPUT_FORMAT", Text(), "YYYY-MM-DD HH24:MI:SS.FF3", "output format of TIMESTAMP_NTZ"
+        ),
+        ParameterDefinition("TIMESTAMP_OUTPUT_FORMAT", Text(), _TIMESTAMP_FORMAT, "output format of timestamps"),
+        ParameterDefinition("TIMESTAMP_TZ_OUTPUT_FORMAT", Text(), "", "output format of TIMESTAMP_TZ"),
         ParameterDefinition(
             "TIMEZONE", Text(check=lambda name: name in available_timezones()), "America/Los_Angeles", "time zone"
         ),
@@ -171,15 +175,18 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "SERVERLESS_TASK_MIN_STATEMENT_SIZE", TASK_SIZE, "XSMALL", "smallest size of a serverless task"
         ),
         ParameterDefinition(
-            "BINARY_INPUT_FORMAT", choice("HEX", "BASE64", "UTF-8", "UTF8"), "HEX", "how binary is read"
+            "BINARY_INPUT_FORMAT", choice("HEX", "BASE64", "UTF-8", "UTF8"), "HEX", "input format of binary values"
         ),
-        ParameterDefinition("BINARY_OUTPUT_FORMAT", choice("HEX", "BASE64"), "HEX", "how binary is printed"),
+        ParameterDefinition("BINARY_OUTPUT_FORMAT", choice("HEX", "BASE64"), "HEX", "output format of binary values"),
         ParameterDefinition("CLIENT_MEMORY_LIMIT", Integer(0), 1536, "megabytes that a client uses for results"),
         ParameterDefinition(
-            "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX", Boolean(), False, "look for metadata in the current schema"
+            "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX",
+            Boolean(),
+            False,
+            "limit metadata requests to the current schema",
         ),
         ParameterDefinition("CLIENT_PREFETCH_THREADS", Integer(1, 10), 4, "threads of a client that fetch results"),
-        ParameterDefinition("CLIENT_RESULT_CHUNK_SIZE", Integer(16, 160), 160, "megabytes of a part of a result"),
+        ParameterDefinition("CLIENT_RESULT_CHUNK_SIZE", Integer(16, 160), 160, "size of a result chunk in megabytes"),
         ParameterDefinition(
             "CLIENT_RESULT_COLUMN_CASE_INSENSITIVE", Boolean(), False, "ignore the case of result columns"
         ),
@@ -189,46 +196,50 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "TIMESTAMP_LTZ",
             "type of a bound timestamp",
         ),
-        ParameterDefinition("DATE_INPUT_FORMAT", Text(), "AUTO", "how dates are read"),
+        ParameterDefinition("DATE_INPUT_FORMAT", Text(), "AUTO", "input format of dates"),
         ParameterDefinition(
             "ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION", Boolean(), True, "narrow the types of unloaded Parquet columns"
         ),
+        ParameterDefinition("ERROR_ON_NONDETERMINISTIC_MERGE", Boolean(), True, "reject a nondeterministic MERGE"),
+        ParameterDefinition("ERROR_ON_NONDETERMINISTIC_UPDATE", Boolean(), False, "reject a nondeterministic UPDATE"),
+        ParameterDefinition("GEOGRAPHY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "output format of GEOGRAPHY"),
+        ParameterDefinition("GEOMETRY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "output format of GEOMETRY"),
         ParameterDefinition(
-            "ERROR_ON_NONDETERMINISTIC_MERGE", Boolean(), True, "refuse a MERGE that has no one result"
+            "JDBC_TREAT_DECIMAL_AS_INT", Boolean(), True, "JDBC treats decimals with scale 0 as integers"
         ),
-        ParameterDefinition(
-            "ERROR_ON_NONDETERMINISTIC_UPDATE", Boolean(), False, "refuse an UPDATE that has no one result"
-        ),
-        ParameterDefinition("GEOGRAPHY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOGRAPHY is printed"),
-        ParameterDefinition("GEOMETRY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOMETRY is printed"),
-        ParameterDefinition("JDBC_TREAT_DECIMAL_AS_INT", Boolean(), True, "JDBC takes whole decimals for integers"),
         ParameterDefinition("JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC", Boolean(), False, "JDBC takes TIMESTAMP_NTZ for UTC"),
         ParameterDefinition("JDBC_USE_SESSION_TIMEZONE", Boolean(), True, "JDBC uses the time zone of the session"),
-        ParameterDefinition("JSON_INDENT", Integer(0, 16), 2, "blanks of indentation in printed JSON"),
-        ParameterDefinition("JS_TREAT_INTEGER_AS_BIGINT", Boolean(), False, "Node.js takes integers for BigInt"),
-        ParameterDefinition("ODBC_TREAT_DECIMAL_AS_INT", Boolean(), False, "ODBC takes whole decimals for integers"),
+        ParameterDefinition("JSON_INDENT", Integer(0, 16), 2, "indentation of JSON output in spaces"),
+        ParameterDefinition("JS_TREAT_INTEGER_AS_BIGINT", Boolean(), False, "Node.js treats integers as BigInt"),
+        ParameterDefinition(
+            "ODBC_TREAT_DECIMAL_AS_INT", Boolean(), False, "ODBC treats decimals with scale 0 as integers"
+        ),
         ParameterDefinition("S3_STAGE_VPCE_DNS_NAME", Text(), "", "DNS name of the VPC endpoint of S3 stages"),
-        ParameterDefinition("STRICT_JSON_OUTPUT", Boolean(), False, "print JSON by the standard alone"),
-        ParameterDefinition("TIMESTAMP_DAY_IS_ALWAYS_24H", Boolean(), False, "a day that is added has 24 hours"),
-        ParameterDefinition("TIMESTAMP_INPUT_FORMAT", Text(), "AUTO", "how timestamps are read"),
+        ParameterDefinition("STRICT_JSON_OUTPUT", Boolean(), False, "output strictly standard JSON"),
+        ParameterDefinition(
+            "TIMESTAMP_DAY_IS_ALWAYS_24H", Boolean(), False, "a day always has 24 hours in date arithmetic"
+        ),
+        ParameterDefinition("TIMESTAMP_INPUT_FORMAT", Text(), "AUTO", "input format of timestamps"),
         ParameterDefinition(
             "TIMESTAMP_TYPE_MAPPING",
             choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ"),
             "TIMESTAMP_NTZ",
-            "what TIMESTAMP stands for",
+            "data type that TIMESTAMP maps to",
         ),
-        ParameterDefinition("TIME_INPUT_FORMAT", Text(), "AUTO", "how times are read"),
-        ParameterDefinition("TIME_OUTPUT_FORMAT", Text(), "HH24:MI:SS", "how times are printed"),
-        ParameterDefinition("TRANSACTION_ABORT_ON_ERROR", Boolean(), False, "a failed statement ends its transaction"),
+        ParameterDefinition("TIME_INPUT_FORMAT", Text(), "AUTO", "input format of times"),
+        ParameterDefinition("TIME_OUTPUT_FORMAT", Text(), "HH24:MI:SS", "output format of times"),
+        ParameterDefinition(
+            "TRANSACTION_ABORT_ON_ERROR", Boolean(), False, "a failed statement aborts its transaction"
+        ),
         ParameterDefinition(
             "TRANSACTION_DEFAULT_ISOLATION_LEVEL", choice("READ COMMITTED"), "READ COMMITTED", "isolation level"
         ),
-        ParameterDefinition("TWO_DIGIT_CENTURY_START", Integer(1900, 2100), 1970, "first year of two digits"),
         ParameterDefinition(
-            "UNSUPPORTED_DDL_ACTION", choice("IGNORE", "FAIL"), "IGNORE", "what becomes of unsupported DDL"
+            "TWO_DIGIT_CENTURY_START", Integer(1900, 2100), 1970, "start of the century for two-digit years"
         ),
-        ParameterDefinition("WEEK_OF_YEAR_POLICY", Integer(0, 1), 0, "how the weeks of a year are counted"),
-        ParameterDefinition("SEARCH_PATH", Text(), "$current, $public", "where unqualified names are looked for"),
+        ParameterDefinition("UNSUPPORTED_DDL_ACTION", choice("IGNORE", "FAIL"), "IGNORE", "action on unsupported DDL"),
+        ParameterDefinition("WEEK_OF_YEAR_POLICY", Integer(0, 1), 0, "week numbering policy"),
+        ParameterDefinition("SEARCH_PATH", Text(), "$current, $public", "search path for unqualified names"),
         ParameterDefinition(
             "SIMULATED_DATA_SHARING_CONSUMER", Text(), "", "consumer whose view of shared data is shown"
         ),
@@ -248,16 +259,22 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "forbid unloading to internal stages",
             only_role="ACCOUNTADMIN",
         ),
-        ParameterDefinition("ALLOW_ID_TOKEN", Boolean(), False, "let clients keep tokens of browser log-ins"),
+        ParameterDefinition("ALLOW_ID_TOKEN", Boolean(), False, "let clients cache tokens of browser logins"),
         ParameterDefinition(
-            "CLIENT_ENCRYPTION_KEY_SIZE", Choice({"128": "128", "256": "256"}), "128", "bits of clients' keys"
+            "CLIENT_ENCRYPTION_KEY_SIZE",
+            Choice({"128": "128", "256": "256"}),
+            "128",
+            "client encryption key size in bits",
         ),
         ParameterDefinition(
-            "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", Boolean(), False, "network policies govern stages"
+            "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES",
+            Boolean(),
+            False,
+            "enforce network policies for internal stages",
         ),
-        ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "encrypt old data anew every year"),
-        ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect log-ins to the identity provider"),
-        ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "refuse to grant privileges to users"),
+        ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "rekey old data every year"),
+        ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect logins to the identity provider"),
+        ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "disable granting privileges to users"),
     )
 }
 

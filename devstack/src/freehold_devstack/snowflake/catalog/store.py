@@ -63,6 +63,10 @@ class CatalogObject:
     overload: str | None = None
     tags: Mapping[str, str] = field(default_factory=dict)
 
+    def with_properties(self, changes: Mapping[str, Value]) -> "CatalogObject":
+        """Return a copy with these properties changed."""
+        return replace(self, properties={**self.properties, **changes})
+
 
 GrantKey = tuple[str, int, int, int | None, str | None]
 
@@ -185,6 +189,10 @@ class Catalog:
         """Replace an object's record. The ID must not change."""
         self._record(RecordChange(before, after))
         return after
+
+    def set_properties(self, obj: CatalogObject, changes: Mapping[str, Value]) -> CatalogObject:
+        """Change properties of an object, and return its new record."""
+        return self.update(obj, obj.with_properties(changes))
 
     def drop(self, obj: CatalogObject, now: int) -> None:
         """Mark the latest record of the object as dropped. Its contents are dropped and restored with it."""

@@ -70,7 +70,7 @@ class Engine:
         for seed in seeds:
             account = EmulatedAccount(seed, self._issuers)
             if any(account.conflicts_with(existing) for existing in self.accounts.values()):
-                raise ValueError(f"there is an account {seed.name}, or one with the locator {seed.locator}, already")
+                raise ValueError(f"an account with the name {seed.name} or the locator {seed.locator} already exists")
             self.accounts[seed.name] = account
         if self._state is not None:
             names = {seed.name for seed in seeds}
@@ -205,7 +205,7 @@ class Engine:
             # Python's recursion limit bounds the nesting depth, in our parser and in the SQL library.
             self._fail(query, entry, errors.too_deep(), changes)
         except Exception:
-            _LOG.exception("a defect of the endpoint met %s", entry.text)
+            _LOG.exception("internal emulator error in %s", entry.text)
             self._fail(query, entry, errors.internal(), changes)
         else:
             self._record_outcome(query, entry, OK, changes)

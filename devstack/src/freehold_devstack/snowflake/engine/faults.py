@@ -106,7 +106,7 @@ class Fault(BaseModel):
     @model_validator(mode="after")
     def _check_fields(self) -> Self:
         if unused := self.model_fields_set - _COMMON_FIELDS - _ACTION_FIELDS.get(self.action, frozenset()):
-            raise ValueError(f"{', '.join(sorted(unused))}: without effect on {self.action}")
+            raise ValueError(f"{', '.join(sorted(unused))}: not used by the action {self.action}")
         self._random.seed(self.seed)
         return self
 

@@ -65,7 +65,7 @@ class JournalEntry:
         return self.is_a("ALTER", "SESSION") or any(map(self.is_a, _READ_VERBS))
 
     def __str__(self) -> str:
-        actor = f"{self.user or 'nobody'} as {self.role}"
+        actor = f"{self.user or 'no user'} as {self.role}"
         return f"#{self.sequence} {self.account}, {actor}: {self.text} [{self.outcome or 'running'}]"
 
 

@@ -10,7 +10,7 @@ from freehold_devstack.snowflake.catalog.sessions import SecondaryRoles, Session
 from freehold_devstack.snowflake.catalog.store import PUBLIC, CatalogObject
 from freehold_devstack.snowflake.engine.accounts import EmulatedAccount
 from freehold_devstack.snowflake.sql.errors import LoginError, SqlError, invalid_parameter_value, invalid_property
-from freehold_devstack.snowflake.sql.parser import Literal
+from freehold_devstack.snowflake.sql.parser import UNQUOTED_NAME, Literal
 from freehold_devstack.snowflake.sql.tokens import TokenKind
 from freehold_devstack.snowflake.sql.values import Boolean, Integer, InvalidValueError, Scalar
 
@@ -19,7 +19,6 @@ _DRIVER_METADATA = frozenset(
 )
 """Driver metadata that is sent with the session parameters. It is ignored."""
 
-_BARE = re.compile(r"[A-Z_][A-Z0-9_$]*")
 _QUOTED = re.compile(r'"((?:[^"]|"")+)"')
 _REMEDY = "Contact your local system administrator, or attempt to login with another role, e.g. PUBLIC."
 
@@ -92,7 +91,7 @@ def _exact_name(text: str) -> str | None:
     """Return the exact name for a connection's identifier, or None if it is neither quoted nor valid uppercase."""
     if quoted := _QUOTED.fullmatch(text):
         return quoted[1].replace('""', '"')
-    return text if _BARE.fullmatch(text) else None
+    return text if UNQUOTED_NAME.fullmatch(text) else None
 
 
 def _primary_role(

@@ -263,7 +263,7 @@ class Seed(_Model):
             raise ValueError(f"{path} is not YAML: {error}") from error
         except ValidationError as error:
             problems = (f"{'.'.join(map(str, each['loc']))}: {each['msg']}" for each in error.errors())
-            raise ValueError("\n".join((f"{path} is no seed", *problems))) from error
+            raise ValueError("\n".join((f"{path} is not a valid seed", *problems))) from error
 
 
 def _is_in_networks(networks: Iterable[str], address: str) -> bool:

@@ -106,7 +106,7 @@ class StateFile:
             try:
                 line = StateLine.parse(text)
             except (ValueError, TypeError, KeyError) as error:
-                raise ValueError(f"{self._path}, line {number}: no endpoint has written this: {error!r}") from error
+                raise ValueError(f"{self._path}, line {number}: invalid state record: {error!r}") from error
             apply(line)
             end += len(text)
         self._file.seek(end)

@@ -52,7 +52,7 @@ def _parse_sequence(text: str) -> int:
         ValueError: The string is not a non-negative integer.
     """
     if not text.isdecimal():
-        raise ValueError(f"{text!r} is no number of the journal")
+        raise ValueError(f"{text!r} is not a journal sequence number")
     return int(text)
 
 
@@ -93,7 +93,7 @@ class ControlApi:
             except ValueError as error:
                 return _json_response({"message": str(error)}, 400)
             except UnknownNameError as error:
-                return _json_response({"message": f"There is no {error.args[0]} here."}, 400)
+                return _json_response({"message": f"{error.args[0]} not found."}, 400)
 
         return handle
 

@@ -15,7 +15,12 @@ MAX_IDENTIFIER_LENGTH = 255
 Name = tuple[str, ...]
 """The exact parts of a qualified name: unquoted parts in uppercase, quoted parts without their quotes."""
 
-_BARE = re.compile(r"[A-Z_][A-Z0-9_$]*")
+UNQUOTED_NAME = re.compile(r"[A-Z_][A-Z0-9_$]*")
+"""Matches an exact name that needs no quotes."""
+
+IDENTIFIER_PATTERN = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
+STAGE_PATTERN = rf"(?P<stage>{IDENTIFIER_PATTERN}(?:\.{IDENTIFIER_PATTERN}){{0,2}})"
+"""Regular expression for the stage name in a location such as `@db.schema.stage/path`."""
 
 
 def phrases(text: str) -> tuple[str, ...]:
@@ -81,7 +86,7 @@ class Literal:
 
 def format_identifier(part: str) -> str:
     """Format an identifier as Snowflake does in qualified names, with quotes only if needed."""
-    return part if _BARE.fullmatch(part) else '"' + part.replace('"', '""') + '"'
+    return part if UNQUOTED_NAME.fullmatch(part) else '"' + part.replace('"', '""') + '"'
 
 
 def format_name(parts: Sequence[str]) -> str:
@@ -399,3 +404,8 @@ def name_from_string(text: str, *, parts: int) -> Name:
     name = parser.name(parts=parts)
     parser.expect_end()
     return name
+
+
+def plural_of(kind: str) -> str:
+    """Return the plural keywords of an object type, such as MASKING POLICIES."""
+    return f"{kind[:-1]}IES" if kind.endswith(("CY", "RY")) else f"{kind}S"

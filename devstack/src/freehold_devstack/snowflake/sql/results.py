@@ -131,6 +131,11 @@ def status(message: str) -> ResultSet:
     return ResultSet((text("status"),), [(message,)])
 
 
+def objects_affected(count: int) -> ResultSet:
+    """Return the result of a statement that applies to several objects."""
+    return status(f"Statement executed successfully. {count} objects affected.")
+
+
 DONE = status("Statement executed successfully.")
 
 MULTI_STATEMENT_RESULT = ResultSet(

@@ -118,7 +118,7 @@ def _combine_surrogates(text: str) -> str:
     try:
         return text.encode("utf-16", "surrogatepass").decode("utf-16") if _SURROGATE.search(text) else text
     except UnicodeDecodeError:
-        raise errors.unnumbered("A string has a half of a surrogate pair without the other.") from None
+        raise errors.unnumbered("A string contains an unpaired surrogate.") from None
 
 
 def _unescape(match: re.Match[str]) -> str:

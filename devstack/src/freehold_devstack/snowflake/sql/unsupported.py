@@ -6,7 +6,7 @@ https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
 
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.sql.parser import phrases
+from freehold_devstack.snowflake.sql.parser import phrases, plural_of
 
 
 @dataclass(frozen=True)
@@ -24,7 +24,7 @@ class UnimplementedType:
 
     @property
     def plural(self) -> str:
-        return f"{self.kind[:-1]}IES" if self.kind.endswith(("CY", "RY")) else f"{self.kind}S"
+        return plural_of(self.kind)
 
     @property
     def securable(self) -> str:

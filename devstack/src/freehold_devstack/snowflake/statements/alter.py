@@ -244,7 +244,7 @@ def _swap(object_type: ObjectType, other_name: Name) -> AlterHandler:
         for container in {swapped.parent for swapped in (obj, other) if swapped.parent is not None}:
             context.require(object_type.create_privilege, context.catalog[container])
         if obj.namespace != other.namespace:
-            raise errors.unnumbered("A temporary object can't be swapped with one that stays.")
+            raise errors.unnumbered("A temporary object can't be swapped with a permanent one.")
         if other.id == obj.id:
             raise errors.unnumbered(f"{object_type.kind.capitalize()} '{obj.name}' can't be swapped with itself.")
         # Mark the first object as dropped for a moment, to free its name for the second.

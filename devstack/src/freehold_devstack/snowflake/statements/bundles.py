@@ -4,7 +4,6 @@ https://docs.snowflake.com/en/sql-reference/functions/system_behavior_change_bun
 """
 
 import json
-from dataclasses import replace
 from functools import partial
 
 from freehold_devstack.snowflake.catalog.model import BUNDLES, Context
@@ -49,8 +48,7 @@ def _set_enabled(context: Context, arguments: tuple[Cell, ...], *, enabled: bool
     overrides = {
         each: context.bundle_enabled(each) for each in BUNDLES if context.bundle_enabled(each) != BUNDLES[each]
     }
-    properties = {**account.properties, "BUNDLES": {**overrides, name: enabled}}
-    context.catalog.update(account, replace(account, properties=properties))
+    context.catalog.set_properties(account, {"BUNDLES": {**overrides, name: enabled}})
     return _format_status(enabled)
 
 

@@ -14,7 +14,7 @@ from freehold_devstack.snowflake.catalog.parameters import ParameterDefinition
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import parse_data_type
-from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser, format_name, phrases
+from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser, format_name, phrases, plural_of
 from freehold_devstack.snowflake.sql.unsupported import UNIMPLEMENTED_TYPES
 from freehold_devstack.snowflake.sql.values import (
     InvalidValueError,
@@ -80,7 +80,7 @@ def parse_type(parser: Parser, types: TypeRegistry, *, plural: bool = False, cre
     if (object_type := types.parse(parser, plural=plural, creating=creating)) is not None:
         return object_type
     for kind in (*UNSUPPORTED_KINDS, *_SHOW_ONLY_KINDS) if plural else UNSUPPORTED_KINDS:
-        words = kind if not plural else f"{kind[:-1]}IES" if kind.endswith(("CY", "RY")) else f"{kind}S"
+        words = plural_of(kind) if plural else kind
         if parser.at(*words.split()):
             raise errors.unsupported(words)
     raise parser.unexpected()

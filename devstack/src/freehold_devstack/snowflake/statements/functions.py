@@ -70,10 +70,6 @@ def _secondary_roles(context: Context) -> str:
     return json.dumps({"roles": ",".join(roles), "value": value}, separators=(",", ":"))
 
 
-def _current_user(context: Context) -> str | None:
-    return None if context.session.user is None else context.catalog[context.session.user].name
-
-
 def _without_arguments(value: Callable[[Context], Cell]) -> Callable[[Context, tuple[Cell, ...]], Cell]:
     return lambda context, _: value(context)
 
@@ -89,7 +85,7 @@ def _register_context_functions() -> None:
         "CURRENT_SCHEMA": lambda context: context.current_name("SCHEMA"),
         "CURRENT_SECONDARY_ROLES": _secondary_roles,
         "CURRENT_SESSION": lambda context: str(context.session.id),
-        "CURRENT_USER": _current_user,
+        "CURRENT_USER": lambda context: context.user_name,
         "CURRENT_VERSION": lambda _: VERSION,
         "CURRENT_WAREHOUSE": lambda context: context.current_name("WAREHOUSE"),
     }

@@ -199,8 +199,7 @@ class SetResourceMonitor:
             if monitor.properties["NOTIFY_USERS"]:
                 raise errors.account_monitor_notifies(monitor.name)
         account = context.catalog.account
-        properties = {**account.properties, "RESOURCE_MONITOR": self.monitor}
-        context.catalog.update(account, replace(account, properties=properties))
+        context.catalog.set_properties(account, {"RESOURCE_MONITOR": self.monitor})
         return DONE
 
 

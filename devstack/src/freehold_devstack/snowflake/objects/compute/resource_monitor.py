@@ -124,7 +124,7 @@ def _resolve_notify_users(context: Context, names: Sequence[str]) -> tuple[int, 
         user for user in users if accountadmin is None or accountadmin.id not in context.catalog.inherited_roles(user)
     ]
     if len(non_admins) > _MAX_NOTIFY_USERS:
-        raise errors.unnumbered(f"At most {_MAX_NOTIFY_USERS} users that are no administrators can be notified.")
+        raise errors.unnumbered(f"At most {_MAX_NOTIFY_USERS} non-administrator users can be notified.")
     return tuple(users)
 
 
@@ -157,7 +157,7 @@ def _monitored_objects(context: Context, monitor: CatalogObject) -> list[Catalog
 def _before_drop(context: Context, monitor: CatalogObject) -> None:
     """Unassign the monitor from the account and warehouses."""
     for target in _monitored_objects(context, monitor):
-        context.catalog.update(target, replace(target, properties={**target.properties, "RESOURCE_MONITOR": None}))
+        context.catalog.set_properties(target, {"RESOURCE_MONITOR": None})
 
 
 # --- Parsing ---

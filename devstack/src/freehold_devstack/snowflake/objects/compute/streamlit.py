@@ -39,6 +39,7 @@ from freehold_devstack.snowflake.objects.loading.stage import is_external
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import (
+    STAGE_PATTERN,
     Literal,
     Parser,
     format_identifier,
@@ -104,16 +105,13 @@ class _SecretMap:
 
 def _parse_from(parser: Parser) -> PropertyValues:
     if parser.token.kind is not TokenKind.STRING:
-        raise errors.unsupported("FROM of a location that is no string")
+        raise errors.unsupported("FROM with a location that is not a string")
     return {_FROM: parser.string()}
 
 
 # --- Validation ---
 
-_IDENTIFIER_PATTERN = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
-_STAGE_LOCATION_PATTERN = re.compile(
-    rf"@(?P<stage>{_IDENTIFIER_PATTERN}(?:\.{_IDENTIFIER_PATTERN}){{0,2}})(?:/(?P<path>.*))?"
-)
+_STAGE_LOCATION_PATTERN = re.compile(rf"@{STAGE_PATTERN}(?:/(?P<path>.*))?")
 
 
 def _resolve_location(context: Context, location: str, name: str) -> str:
@@ -123,7 +121,7 @@ def _resolve_location(context: Context, location: str, name: str) -> str:
         raise errors.invalid_property_value(location, name)
     stage = context.resolve_reference("STAGE", name_from_string(match["stage"], parts=3), "CREATE")
     if is_external(stage):
-        raise errors.unnumbered(f"Stage {stage.name} is external, and {name} takes an internal one.")
+        raise errors.unnumbered(f"Stage {stage.name} is external, but {name} requires an internal stage.")
     context.require("READ", stage, primary_only=True)
     path = (match["path"] or "").strip("/")
     return f"@{format_name(context.catalog.path(stage))}" + (f"/{path}" if path else "")
@@ -132,8 +130,8 @@ def _resolve_location(context: Context, location: str, name: str) -> str:
 def _resolve_warehouse(context: Context, value: Value) -> Value:
     if value is None or isinstance(value, int):
         return value
-    warehouse = context.catalog.find("WAREHOUSE", str(value))
-    if warehouse is None or not context.can_see(warehouse):
+    warehouse = context.visible_warehouse(str(value))
+    if warehouse is None:
         raise SqlError(91083, "42601", f"The specified warehouse {value} does not exist.")
     context.require("USAGE", warehouse, primary_only=True)
     return warehouse.id
@@ -186,7 +184,7 @@ def _parse_live_version_change(parser: Parser, *, live: bool) -> AlterHandler:
             raise errors.unnumbered(f"Streamlit {app.name} has a {_ROOT_LOCATION}, and no versions.")
         if live and app.properties[_LIVE]:
             raise SqlError(99106, "42710", "There is already a live version")
-        context.catalog.update(app, replace(app, properties={**app.properties, _LIVE: live}))
+        context.catalog.set_properties(app, {_LIVE: live})
 
     return act
 

@@ -177,7 +177,7 @@ def _set_state(context: Context, warehouse: CatalogObject, state: str) -> None:
     changed: dict[str, Scalar] = {"STATE": state, "UPDATED_ON": context.now}
     if state == "STARTED":
         changed["RESUMED_ON"] = context.now
-    context.catalog.update(warehouse, replace(warehouse, properties={**warehouse.properties, **changed}))
+    context.catalog.set_properties(warehouse, changed)
 
 
 def _reject_adaptive(warehouse: CatalogObject) -> None:
@@ -257,7 +257,7 @@ def attach_tables(parser: Parser, *, adding: bool) -> AlterHandler:
         requested, current = set(map(as_strings, as_tuple(tables))), _attached_tables(warehouse)
         updated = tuple(sorted(current | requested if adding else current - requested))
         check_tables(context, updated, "ALTER")
-        context.catalog.update(warehouse, replace(warehouse, properties={**warehouse.properties, TABLES: updated}))
+        context.catalog.set_properties(warehouse, {TABLES: updated})
 
     return act
 

@@ -64,7 +64,7 @@ def link_replica(context: Context, draft: CatalogObject) -> CatalogObject:
     if primary is None or context.identity.qualified not in target_accounts(primary, REPLICATION):
         raise context.missing("DATABASE", format_name((organization, account, database)))
     reference: Value = {"ACCOUNT": f"{organization}.{account}", "ID": primary.id}
-    return replace(draft, properties={**draft.properties, PRIMARY: reference})
+    return draft.with_properties({PRIMARY: reference})
 
 
 def find_primary(context: Context, replica: CatalogObject) -> PrimaryDatabase | None:
@@ -129,7 +129,7 @@ def _sync_schemas(context: Context, replica: CatalogObject, primary: PrimaryData
 
 def _set_target_accounts(context: Context, database: CatalogObject, changed: Mapping[str, Sequence[str]]) -> None:
     lists: dict[str, Scalar] = {feature: ",".join(sorted(targets)) for feature, targets in changed.items()}
-    context.catalog.update(database, replace(database, properties={**database.properties, **lists}))
+    context.catalog.set_properties(database, lists)
 
 
 def _check_account(context: Context, name: str, *, any_edition: bool) -> None:

@@ -1,7 +1,5 @@
 """SCHEMA: https://docs.snowflake.com/en/sql-reference/sql/create-schema and related pages."""
 
-from dataclasses import replace
-
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.grammar import Clause, ObjectProperty, PropertyValues
 from freehold_devstack.snowflake.catalog.model import (
@@ -33,7 +31,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         raise errors.unnumbered("INFORMATION_SCHEMA is read-only.")
     inherited = draft.parent is not None and context.catalog[draft.parent].properties["TRANSIENT"]
     transient = bool(inherited or draft.properties["TRANSIENT"])
-    return check_retention(context, replace(draft, properties={**draft.properties, "TRANSIENT": transient}), given)
+    return check_retention(context, draft.with_properties({"TRANSIENT": transient}), given)
 
 
 def _before_clone(context: Context, source: CatalogObject, given: PropertyValues) -> None:
@@ -49,8 +47,7 @@ def _before_clone(context: Context, source: CatalogObject, given: PropertyValues
 def _managed_access_action(enabled: bool) -> AlterAction:
     def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, schema: CatalogObject) -> None:
-            properties = {**schema.properties, "MANAGED ACCESS": enabled}
-            context.catalog.update(schema, replace(schema, properties=properties))
+            context.catalog.set_properties(schema, {"MANAGED ACCESS": enabled})
 
         return act
 

@@ -46,7 +46,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         return draft
     if _SECURE_ONLY in given:
         raise errors.invalid_property(_SECURE_ONLY, "SHARE")
-    return replace(draft, properties={**draft.properties, _SECURE_ONLY: existing.properties[_SECURE_ONLY]})
+    return draft.with_properties({_SECURE_ONLY: existing.properties[_SECURE_ONLY]})
 
 
 # --- Consumer accounts ---
@@ -104,8 +104,8 @@ def _check_consumers(context: Context, share: CatalogObject, names: Sequence[str
     # The editions of peer accounts are unknown, so assume that none is Business Critical.
     if context.identity.edition == "BUSINESS_CRITICAL" and restricted is not False:
         raise errors.unnumbered(
-            f"Share '{share.name}' of a Business Critical account takes SHARE_RESTRICTIONS = FALSE to be offered to "
-            "accounts of a lower edition."
+            f"Share '{share.name}' of a Business Critical account requires SHARE_RESTRICTIONS = FALSE to be "
+            "shared with accounts of a lower edition."
         )
 
 

@@ -4,8 +4,6 @@ See https://docs.snowflake.com/en/sql-reference/sql/create-database and
 https://docs.snowflake.com/en/user-guide/data-share-consumers
 """
 
-from dataclasses import replace
-
 from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.databases.share import consumer_accounts
@@ -45,7 +43,7 @@ def from_listing(context: Context, draft: CatalogObject) -> CatalogObject:
     share = dict(context.identity.listings).get(listing)
     if share is None:
         raise context.missing(LISTING, listing)
-    draft = replace(draft, properties={**draft.properties, ORIGIN: share})
+    draft = draft.with_properties({ORIGIN: share})
     check_import(context, draft, "IMPORT LISTING")
     return draft
 

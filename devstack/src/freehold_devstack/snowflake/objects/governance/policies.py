@@ -1,7 +1,7 @@
 """Code shared by masking and row access policies: signature, body, attachments and type declaration."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
@@ -33,7 +33,7 @@ from freehold_devstack.snowflake.objects.routines.sql_bodies import check_functi
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import BodyOrigin, Expression, OutputColumn, parse_expression
 from freehold_devstack.snowflake.sql.datatypes import DataType, data_type, parse_data_type
-from freehold_devstack.snowflake.sql.parser import Name, Parser, phrases
+from freehold_devstack.snowflake.sql.parser import Name, Parser, phrases, plural_of
 from freehold_devstack.snowflake.sql.results import ResultSet, text
 from freehold_devstack.snowflake.sql.tokens import TokenKind
 from freehold_devstack.snowflake.sql.values import Scalar, Text
@@ -152,7 +152,7 @@ def _parse_set_body(parser: Parser) -> AlterHandler:
 
     def handler(context: Context, policy: CatalogObject) -> None:
         check_body(context, policy, body)
-        context.catalog.update(policy, replace(policy, properties={**policy.properties, BODY: body.text}))
+        context.catalog.set_properties(policy, {BODY: body.text})
 
     return handler
 
@@ -289,7 +289,7 @@ def policy_type(
     """
     return ObjectType(
         kind=kind,
-        plural=f"{kind[:-1]}IES",
+        plural=plural_of(kind),
         container="SCHEMA",
         feature=kind,
         signature=parse_signature,

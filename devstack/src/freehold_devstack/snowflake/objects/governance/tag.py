@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, PropertyValues, unsupported_syntax
@@ -97,7 +97,7 @@ def _unset_values(_parser: Parser) -> AlterHandler:
 
 
 def _set_allowed_values(context: Context, tag: CatalogObject, values: Value) -> None:
-    changed = replace(tag, properties={**tag.properties, ALLOWED_VALUES: values})
+    changed = tag.with_properties({ALLOWED_VALUES: values})
     context.catalog.update(tag, _normalize(context, changed, frozenset({ALLOWED_VALUES})))
 
 
@@ -130,7 +130,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     if _PROPAGATE in given and propagate is not None:
         context.require("APPLY TAG", context.catalog.account)
     if _PROPAGATE in given and _ON_CONFLICT not in given:
-        draft = replace(draft, properties={**draft.properties, _ON_CONFLICT: None})
+        draft = draft.with_properties({_ON_CONFLICT: None})
     rule = draft.properties[_ON_CONFLICT]
     if rule is not None:
         _check_on_conflict(rule, allowed, propagates=propagate is not None)
@@ -198,7 +198,7 @@ def _masked_type(context: Context, policy: int) -> str:
 
 
 def _store_policies(context: Context, tag: CatalogObject, policies: Iterable[int]) -> None:
-    context.catalog.update(tag, replace(tag, properties={**tag.properties, TAG_POLICIES: tuple(policies)}))
+    context.catalog.set_properties(tag, {TAG_POLICIES: tuple(policies)})
 
 
 def _before_drop(_context: Context, tag: CatalogObject) -> None:

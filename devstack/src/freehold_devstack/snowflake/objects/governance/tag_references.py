@@ -116,7 +116,8 @@ def _rows(context: Context, tagged: TagTarget) -> list[tuple[str | None, ...]]:
     column = None if tagged.column is None else tagged.column.name
     return [
         (
-            *context.catalog.path(association.tag), association.value, "INHERITED" if association.inherited else "MANUAL", association.level,
+            *context.catalog.path(association.tag), association.value,
+            "INHERITED" if association.inherited else "MANUAL", association.level,
             database, schema, name, tagged.domain, column,
         )
         for association in tagged.associations(context)
@@ -163,7 +164,7 @@ def _string_function(name: str, call: Callable[..., str | None], arity: int) -> 
     def checked(context: Context, values: tuple[Cell, ...]) -> Cell:
         strings = [each for each in values if isinstance(each, str)]
         if len(strings) < len(values):
-            raise errors.unnumbered(f"The arguments of {name} must be texts.")
+            raise errors.unnumbered(f"The arguments of {name} must be strings.")
         return call(context, *strings)
 
     return ScalarFunction(name, _TEXT, checked, arity, arity)

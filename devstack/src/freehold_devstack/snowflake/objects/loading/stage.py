@@ -43,6 +43,7 @@ from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping
 from freehold_devstack.snowflake.objects.integrations import locations
 from freehold_devstack.snowflake.objects.integrations.storage_integration import allows_location
 from freehold_devstack.snowflake.objects.loading import format_options
+from freehold_devstack.snowflake.objects.loading.format_options import OptionRow
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
@@ -107,27 +108,25 @@ def with_directory(
         refreshed_on = draft.properties.get(LAST_REFRESHED_ON) if directory.get("ENABLE") else None
     else:
         refreshed_on = context.now if directory.get("ENABLE") and refresh_on_create is not False else None
-    return replace(
-        draft, properties={**draft.properties, DIRECTORY: directory or None, LAST_REFRESHED_ON: refreshed_on}
-    )
+    return draft.with_properties({DIRECTORY: directory or None, LAST_REFRESHED_ON: refreshed_on})
 
 
 def _check_directory(context: Context, stage: CatalogObject, directory: Mapping[str, Value]) -> None:
     external = is_external(stage)
     if not directory["ENABLE"] and len(directory) > 1:
-        raise errors.unnumbered("A directory table takes options only with ENABLE = TRUE.")
+        raise errors.unnumbered("Directory table options require ENABLE = TRUE.")
     applicable = {
         "REFRESH_ON_CREATE": external,
         "AWS_SNS_TOPIC": external and storage_of(stage).provider.startswith("S3"),
         "NOTIFICATION_INTEGRATION": external and storage_of(stage).provider in {"GCS", "AZURE"},
     }
     for name in (name for name in directory if not applicable.get(name, True)):
-        raise errors.unnumbered(f"{name} doesn't fit the directory table of this stage.")
+        raise errors.unnumbered(f"{name} is not valid for the directory table of this stage.")
     notification_integration = directory.get("NOTIFICATION_INTEGRATION")
     if notification_integration is not None:
         context.require_provided("INTEGRATION", (str(notification_integration),))
     elif directory.get("AUTO_REFRESH") and applicable["NOTIFICATION_INTEGRATION"]:
-        raise errors.unnumbered("AUTO_REFRESH takes a NOTIFICATION_INTEGRATION.")
+        raise errors.unnumbered("AUTO_REFRESH requires a NOTIFICATION_INTEGRATION.")
 
 
 OPTIONS = AssignmentGroup(
@@ -155,7 +154,7 @@ def set_directory(parser: Parser) -> AlterHandler:
         # Keep only the topic. AUTO_REFRESH reverts to its default.
         kept = {name: arn for name, arn in as_mapping(stage.properties[DIRECTORY]).items() if name == "AWS_SNS_TOPIC"}
         directory: Value = {**as_mapping(enable), **kept}
-        context.catalog.update(stage, replace(stage, properties={**stage.properties, DIRECTORY: directory}))
+        context.catalog.set_properties(stage, {DIRECTORY: directory})
 
     return act
 
@@ -174,7 +173,7 @@ def refresh(parser: Parser) -> AlterHandler:
         if not has_directory(stage):
             raise errors.unnumbered(f"Stage '{stage.name}' has no directory table.")
         _check_integration(context, stage)
-        context.catalog.update(stage, replace(stage, properties={**stage.properties, LAST_REFRESHED_ON: context.now}))
+        context.catalog.set_properties(stage, {LAST_REFRESHED_ON: context.now})
         return ResultSet(_REFRESH_COLUMNS, [])
 
     return act
@@ -226,7 +225,7 @@ def _resolve_file_format(context: Context, draft: CatalogObject, given: frozense
     file_format = context.resolve_reference("FILE FORMAT", name, "CREATE")
     context.require("USAGE", file_format, primary_only=True)
     reference: Value = {format_options.FORMAT_NAME: context.catalog.path(file_format)}
-    return replace(draft, properties={**draft.properties, FORMAT: reference})
+    return draft.with_properties({FORMAT: reference})
 
 
 def _normalize_external(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -254,7 +253,9 @@ def _check_credentials(storage: locations.StorageService, credentials: Mapping[s
     if credentials and not any(
         required <= credentials.keys() <= required | allowed for required, allowed in storage.credentials
     ):
-        raise errors.unnumbered(f"Credentials {', '.join(sorted(credentials))} don't fit {storage.label} storage.")
+        raise errors.unnumbered(
+            f"Credentials {', '.join(sorted(credentials))} are not valid for {storage.label} storage."
+        )
 
 
 def _normalize_encryption(storage: locations.StorageService, encryption: Mapping[str, Value]) -> Value:
@@ -264,7 +265,7 @@ def _normalize_encryption(storage: locations.StorageService, encryption: Mapping
     complete = {**({"TYPE": implied} if implied else {}), **encryption}
     key_rules = storage.encryption.get(str(complete.get("TYPE")))
     if key_rules is None:
-        raise errors.unnumbered(f"Encryption {complete.get('TYPE')} doesn't fit {storage.label} storage.")
+        raise errors.unnumbered(f"Encryption {complete.get('TYPE')} is not valid for {storage.label} storage.")
     required, allowed = key_rules
     if not required <= complete.keys() - {"TYPE"} <= required | allowed:
         raise errors.unnumbered(
@@ -278,9 +279,9 @@ def _check_location(
 ) -> None:
     url = str(properties[URL])
     if bool(properties[ENDPOINT]) != url.startswith("s3compat://"):
-        raise errors.unnumbered(f"{ENDPOINT} has to be given for S3-compatible storage, and for no other.")
+        raise errors.unnumbered(f"{ENDPOINT} is required for S3-compatible storage, and not allowed for other storage.")
     if properties[ACCESS_POINT] and (storage.cloud != "AWS" or properties[ENDPOINT]):
-        raise errors.unnumbered(f"{ACCESS_POINT} is for Amazon S3 alone.")
+        raise errors.unnumbered(f"{ACCESS_POINT} is valid only for Amazon S3.")
     integration = properties[INTEGRATION]
     if isinstance(integration, int):
         integration_obj = context.catalog[integration]
@@ -305,13 +306,10 @@ _COPY_OPTIONS = (
     ("FORCE", "Boolean", "false"),
 )
 
-_Row = tuple[str, str, str, str]
-"""Name, type, value and default of a property."""
-
 
 def describe(context: Context, stage: CatalogObject) -> ResultSet:
     columns = ("parent_property", "property", "property_type", "property_value", "property_default")
-    groups: Mapping[str, Iterator[_Row]] = {
+    groups: Mapping[str, Iterator[OptionRow]] = {
         "STAGE_FILE_FORMAT": _format_rows(stage),
         "STAGE_COPY_OPTIONS": ((name, type_, value, value) for name, type_, value in _COPY_OPTIONS),
         "STAGE_LOCATION": _location_rows(stage),
@@ -323,7 +321,7 @@ def describe(context: Context, stage: CatalogObject) -> ResultSet:
     return ResultSet(tuple(map(text, columns)), [(parent, *row) for parent, rows in groups.items() for row in rows])
 
 
-def _format_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _format_rows(stage: CatalogObject) -> Iterator[OptionRow]:
     file_format = as_mapping(stage.properties[FORMAT]) or {format_options.TYPE: "CSV"}
     name = file_format.get(format_options.FORMAT_NAME)
     if isinstance(name, list | tuple):
@@ -333,24 +331,24 @@ def _format_rows(stage: CatalogObject) -> Iterator[_Row]:
     yield from format_options.describe_rows(str(file_format[format_options.TYPE]), file_format)
 
 
-def _location_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _location_rows(stage: CatalogObject) -> Iterator[OptionRow]:
     url = json.dumps([stage.properties[URL]], ensure_ascii=False) if is_external(stage) else ""
     yield URL, "String", url, ""
     if is_external(stage) and storage_of(stage).cloud == "AWS":
         yield ACCESS_POINT, "String", str(stage.properties[ACCESS_POINT] or ""), ""
 
 
-def _integration_rows(context: Context, stage: CatalogObject) -> Iterator[_Row]:
+def _integration_rows(context: Context, stage: CatalogObject) -> Iterator[OptionRow]:
     if (name := integration_name(context, stage)) is not None:
         yield INTEGRATION, "String", str(name), ""
 
 
-def _credential_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _credential_rows(stage: CatalogObject) -> Iterator[OptionRow]:
     if stage.properties[INTEGRATION] is None and (not is_external(stage) or storage_of(stage).cloud == "AWS"):
         yield "AWS_KEY_ID", "String", str(as_mapping(stage.properties[CREDENTIALS]).get("AWS_KEY_ID", "")), ""
 
 
-def _directory_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _directory_rows(stage: CatalogObject) -> Iterator[OptionRow]:
     directory, refreshed = as_mapping(stage.properties[DIRECTORY]), stage.properties[LAST_REFRESHED_ON]
     if directory.get("ENABLE"):
         moment = format_time(refreshed, UTC) if isinstance(refreshed, int) else ""
@@ -361,7 +359,7 @@ def _directory_rows(stage: CatalogObject) -> Iterator[_Row]:
         yield "AWS_SNS_TOPIC", "String", str(directory["AWS_SNS_TOPIC"]), ""
 
 
-def _privatelink_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _privatelink_rows(stage: CatalogObject) -> Iterator[OptionRow]:
     if is_external(stage):
         yield PRIVATELINK, "Boolean", str(bool(stage.properties[PRIVATELINK])).lower(), "false"
 

@@ -1,7 +1,6 @@
 """ALERT: https://docs.snowflake.com/en/sql-reference/sql/create-alert and related pages."""
 
 from collections.abc import Callable
-from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP, Authorizer
 from freehold_devstack.snowflake.catalog.grammar import UNSET_FORBIDDEN, CustomClause, ObjectProperty, PropertyValues
@@ -61,16 +60,12 @@ def _parse_if_then(parser: Parser) -> PropertyValues:
     return {**condition, **_parse_action(parser)}
 
 
-def _with_properties(alert: CatalogObject, given: PropertyValues) -> CatalogObject:
-    return replace(alert, properties={**alert.properties, **given})
-
-
 def _update_action(parse_properties: Callable[[Parser], PropertyValues]) -> Callable[[Parser], AlterHandler]:
     def parse(parser: Parser) -> AlterHandler:
         given = parse_properties(parser)
 
         def act(context: Context, alert: CatalogObject) -> None:
-            context.catalog.update(alert, _with_properties(alert, given))
+            context.catalog.set_properties(alert, given)
 
         return act
 
@@ -82,7 +77,7 @@ def _resume(context: Context, alert: CatalogObject) -> None:
     for privilege in ("EXECUTE ALERT", *(() if alert.properties["WAREHOUSE"] else ("EXECUTE MANAGED ALERT",))):
         if not owner.has_account_privilege(privilege):
             raise context.insufficient(privilege, context.catalog.account)
-    context.catalog.update(alert, _with_properties(alert, {"STATE": "started"}))
+    context.catalog.set_properties(alert, {"STATE": "started"})
 
 
 def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -91,11 +86,10 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         check_schedule(str(schedule))
     if "WAREHOUSE" in given:
         name = ".".join(map(str, warehouse)) if isinstance(warehouse, tuple) else str(warehouse)
-        warehouse_obj = context.catalog.find("WAREHOUSE", name)
-        if warehouse_obj is None or not context.can_see(warehouse_obj):
+        if context.visible_warehouse(name) is None:
             raise errors.task_warehouse(name)
-        draft = _with_properties(draft, {"WAREHOUSE": name})
-    return _with_properties(draft, _SUSPENDED) if context.catalog.get(draft.id) is None else draft
+        draft = draft.with_properties({"WAREHOUSE": name})
+    return draft.with_properties(_SUSPENDED) if context.catalog.get(draft.id) is None else draft
 
 
 _COLUMNS = (
@@ -132,9 +126,9 @@ TYPE = ObjectType(
     describe=describe_from_show(_COLUMNS),
     renames=False,
     cloning=CloneRules(
-        clone_privilege=OWNERSHIP, after_clone=lambda _context, alert, _copies: _with_properties(alert, _SUSPENDED)
+        clone_privilege=OWNERSHIP, after_clone=lambda _context, alert, _copies: alert.with_properties(_SUSPENDED)
     ),
     lifecycle=LifecycleHooks(
-        normalize=_normalize, before_owner_change=lambda _context, alert: _with_properties(alert, _SUSPENDED)
+        normalize=_normalize, before_owner_change=lambda _context, alert: alert.with_properties(_SUSPENDED)
     ),
 )

@@ -124,7 +124,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     }
     for obj in () if source.kind == "STAGE" else tracked:
         _enable_change_tracking(context, obj)
-    return replace(draft, properties={**draft.properties, **resolved})
+    return draft.with_properties(resolved)
 
 
 def _apply_create_or_alter(
@@ -198,7 +198,7 @@ def _require_privileges(context: Context, source: CatalogObject, tracked: Sequen
 
 def _enable_change_tracking(context: Context, source: CatalogObject) -> None:
     if not source.properties["CHANGE_TRACKING"]:
-        context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": True}))
+        context.catalog.set_properties(source, {"CHANGE_TRACKING": True})
 
 
 # --- Initial offset ---
@@ -301,7 +301,7 @@ def _after_clone(context: Context, stream: CatalogObject, copies: Mapping[int, i
     source = int(str(stream.properties["SOURCE"]))
     tables = tuple(copies.get(table.id, table.id) for table in _base_objects(context, stream))
     remapped: PropertyValues = {"SOURCE": copies.get(source, source), "TABLES": tables}
-    return replace(stream, properties={**stream.properties, **remapped})
+    return stream.with_properties(remapped)
 
 
 _COLUMNS = (

@@ -123,8 +123,8 @@ def _resolve_warehouse(context: Context, value: Value) -> Value:
     if value is None or isinstance(value, int):
         return value
     name = tuple(map(str, value)) if isinstance(value, tuple) else (str(value),)
-    warehouse = context.catalog.find("WAREHOUSE", name[0])
-    if len(name) > 1 or warehouse is None or not context.can_see(warehouse):
+    warehouse = context.visible_warehouse(name[0])
+    if len(name) > 1 or warehouse is None:
         raise errors.task_warehouse(".".join(name))
     context.require("USAGE", warehouse, primary_only=True)
     return warehouse.id
@@ -236,7 +236,7 @@ def _start(context: Context, task: CatalogObject) -> None:
         task_graph.check_suspended(context, task)
     _check_owner(context, task)
     check_triggered(context, task)
-    started = context.catalog.update(task, replace(task, properties={**task.properties, "STATE": task_graph.STARTED}))
+    started = context.catalog.set_properties(task, {"STATE": task_graph.STARTED})
     if is_root:
         task_graph.commit(context, started)
 
@@ -329,7 +329,7 @@ def remove_after(parser: Parser) -> AlterHandler:
 
 
 def _store(context: Context, task: CatalogObject, given: PropertyValues) -> None:
-    changed = replace(task, properties={**task.properties, **given})
+    changed = task.with_properties(given)
     context.catalog.update(task, normalize_task(context, changed, frozenset(given)))
 
 
@@ -337,7 +337,7 @@ def _store(context: Context, task: CatalogObject, given: PropertyValues) -> None
 
 
 def _after_clone(_context: Context, task: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
-    return replace(task, properties={**task.properties, **initial_properties()})
+    return task.with_properties(initial_properties())
 
 
 def _before_owner_change(context: Context, task: CatalogObject) -> CatalogObject:

@@ -3,7 +3,6 @@
 import json
 from collections import defaultdict, deque
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 
 from freehold_devstack.snowflake.catalog.grammar import PropertyValues
@@ -152,9 +151,9 @@ def link(context: Context, task: CatalogObject) -> CatalogObject:
         SqlError: 091085 for an invalid predecessor, 091421 if the graph is running, 999999 for an invalid graph.
     """
     after = tuple(sorted({each.name for each in _resolve_predecessors(context, task)}))
-    linked = replace(task, properties={**task.properties, "AFTER": after})
+    linked = task.with_properties({"AFTER": after})
     root = _resolve_finalized(context, linked)
-    return replace(linked, properties={**linked.properties, "FINALIZE": None if root is None else root.name})
+    return linked.with_properties({"FINALIZE": None if root is None else root.name})
 
 
 def _resolve_predecessors(context: Context, task: CatalogObject) -> Iterator[CatalogObject]:
@@ -290,7 +289,7 @@ def as_suspended(context: Context, task: CatalogObject, reason: str, *, always: 
     if task.properties["STATE"] != STARTED and not always:
         return task
     state: PropertyValues = {"STATE": _SUSPENDED, "LAST_SUSPENDED_ON": context.now, "LAST_SUSPENDED_REASON": reason}
-    return replace(task, properties={**task.properties, **state})
+    return task.with_properties(state)
 
 
 def unlink(context: Context, task: CatalogObject, *, remove_links: bool) -> None:
@@ -301,12 +300,10 @@ def unlink(context: Context, task: CatalogObject, *, remove_links: bool) -> None
     """
     for child in _children(context, task):
         remaining = tuple(each.name for each in predecessors(context, child) if each.id != task.id)
-        detached = replace(child, properties={**child.properties, "AFTER": remaining}) if remove_links else child
+        detached = child.with_properties({"AFTER": remaining}) if remove_links else child
         context.catalog.update(child, detached if remaining else as_suspended(context, detached, "CHILD_BECAME_ROOT"))
     if (finalizer := _finalizer(context, task)) is not None:
-        detached = (
-            replace(finalizer, properties={**finalizer.properties, "FINALIZE": None}) if remove_links else finalizer
-        )
+        detached = finalizer.with_properties({"FINALIZE": None}) if remove_links else finalizer
         context.catalog.update(finalizer, as_suspended(context, detached, "FINALIZER_BECAME_ROOT"))
 
 
@@ -321,7 +318,7 @@ def commit(context: Context, root: CatalogObject) -> None:
         raise errors.unnumbered("The graph has more than one root task (one without predecessors).", prefix="")
     _check_acyclic(context, graph)
     for task in (root, *graph):
-        context.catalog.update(task, replace(task, properties={**task.properties, "LAST_COMMITTED_ON": context.now}))
+        context.catalog.set_properties(task, {"LAST_COMMITTED_ON": context.now})
 
 
 def _check_acyclic(context: Context, tasks: Sequence[CatalogObject]) -> None:

@@ -3,7 +3,7 @@
 import json
 import uuid
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 
 from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
@@ -65,7 +65,7 @@ def _expiry(token: StoredToken) -> float:
 
 
 def _store(context: Context, user: CatalogObject, tokens: Mapping[str, StoredToken]) -> None:
-    context.catalog.update(user, replace(user, properties={**user.properties, TOKENS: dict(tokens)}))
+    context.catalog.set_properties(user, {TOKENS: dict(tokens)})
 
 
 def _require_privilege(context: Context, user: CatalogObject) -> None:
@@ -75,10 +75,6 @@ def _require_privilege(context: Context, user: CatalogObject) -> None:
 
 def _new_secret() -> str:
     return str(uuid.uuid4())
-
-
-def _session_user_name(context: Context) -> str | None:
-    return None if context.session.user is None else context.catalog[context.session.user].name
 
 
 def _parse_settings(parser: Parser, allowed: tuple[str, ...]) -> dict[str, Literal]:
@@ -115,7 +111,7 @@ def _parse_add(parser: Parser) -> AlterHandler:
         expires = context.now + int(str(given["DAYS_TO_EXPIRY"])) * MILLISECONDS_PER_DAY
         fields = {
             "CREATED_ON": context.now,
-            "CREATED_BY": _session_user_name(context),
+            "CREATED_BY": context.user_name,
             "EXPIRES_AT": expires,
             "DISABLED": False,
         }

@@ -36,7 +36,7 @@ def _before_drop(context: Context, role: CatalogObject) -> None:
         (*catalog.future_grants_to(role.id), *future_grants_by_role)
     ) and not context.authorizer.has_account_privilege("MANAGE GRANTS"):
         raise errors.unnumbered(
-            f"Database role '{context.format_path(role)}' has future grants: dropping it takes MANAGE GRANTS."
+            f"Database role '{context.format_path(role)}' has future grants: dropping it requires MANAGE GRANTS."
         )
     privileges.reassign_owned(context, role)
     privileges.revoke_all(context, role)

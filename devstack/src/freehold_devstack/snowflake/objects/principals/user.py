@@ -1,7 +1,5 @@
 """USER: https://docs.snowflake.com/en/sql-reference/sql/create-user and related pages."""
 
-import base64
-import hashlib
 import json
 import re
 from collections.abc import Callable, Mapping
@@ -446,9 +444,7 @@ def _null(*_: object) -> Scalar:
 def _fingerprint(name: str) -> _ValueGetter:
     def value(_context: Context, user: CatalogObject) -> Scalar:
         key = user.properties.get(name)
-        if not key:
-            return None
-        return f"SHA256:{base64.b64encode(hashlib.sha256(decode_key(str(key))).digest()).decode()}"
+        return jws.fingerprint(decode_key(str(key))) if key else None
 
     return value
 
@@ -464,9 +460,9 @@ def _time(name: str) -> _ValueGetter:
 _PROPERTIES: Mapping[str, tuple[_ValueGetter, str, str]] = {
     "NAME": (lambda _, user: user.name, "null", "Name"),
     "COMMENT": (_getter("COMMENT"), "null", "Comment on the user"),
-    "DISPLAY_NAME": (_getter("DISPLAY_NAME"), "null", "Name that is displayed"),
+    "DISPLAY_NAME": (_getter("DISPLAY_NAME"), "null", "Display name"),
     "TYPE": (_getter("TYPE"), "null", "Type of the user"),
-    "LOGIN_NAME": (_getter("LOGIN_NAME"), "null", "Name to log in with"),
+    "LOGIN_NAME": (_getter("LOGIN_NAME"), "null", "Login name"),
     "FIRST_NAME": (_getter("FIRST_NAME"), "null", "First name"),
     "MIDDLE_NAME": (_getter("MIDDLE_NAME"), "null", "Middle name"),
     "LAST_NAME": (_getter("LAST_NAME"), "null", "Last name"),
@@ -478,22 +474,22 @@ _PROPERTIES: Mapping[str, tuple[_ValueGetter, str, str]] = {
     "SNOWFLAKE_SUPPORT": (lambda *_: "false", "false", "Whether Snowflake's support may use the user"),
     "DAYS_TO_EXPIRY": (_days_to_expiry, "null", "Days until the user expires"),
     "MINS_TO_UNLOCK": (_minutes_left("MINS_TO_UNLOCK", "LOCKED_UNTIL"), "null", "Minutes until the lock ends"),
-    "DEFAULT_WAREHOUSE": (_getter("DEFAULT_WAREHOUSE"), "null", "Warehouse after log-in"),
-    "DEFAULT_NAMESPACE": (_getter("DEFAULT_NAMESPACE"), "null", "Database or schema after log-in"),
-    "DEFAULT_ROLE": (_getter("DEFAULT_ROLE"), "null", "Primary role after log-in"),
-    "DEFAULT_SECONDARY_ROLES": (_secondary_roles, '["ALL"]', "Secondary roles after log-in"),
+    "DEFAULT_WAREHOUSE": (_getter("DEFAULT_WAREHOUSE"), "null", "Default warehouse"),
+    "DEFAULT_NAMESPACE": (_getter("DEFAULT_NAMESPACE"), "null", "Default database or schema"),
+    "DEFAULT_ROLE": (_getter("DEFAULT_ROLE"), "null", "Default primary role"),
+    "DEFAULT_SECONDARY_ROLES": (_secondary_roles, '["ALL"]', "Default secondary roles"),
     "EXT_AUTHN_DUO": (lambda *_: "false", "false", "Whether Duo is the second factor"),
     "EXT_AUTHN_UID": (_null, "null", "Id at Duo"),
-    "DEFAULT_MFA_METHOD": (_null, "null", "Second factor that is asked for"),
+    "DEFAULT_MFA_METHOD": (_null, "null", "Default MFA method"),
     "HAS_MFA": (lambda *_: "false", "false", "Whether a second factor is enrolled"),
     "HAS_PAT": (_flag(TOKENS), "false", "Whether there is a programmatic access token"),
     "HAS_WORKLOAD_IDENTITY": (_flag("WORKLOAD_IDENTITY"), "false", "Whether a workload can log in"),
     "MINS_TO_BYPASS_MFA": (
         _minutes_left("MINS_TO_BYPASS_MFA", "MFA_BYPASSED_UNTIL"),
         "null",
-        "Minutes for which no second factor is asked",
+        "Minutes to bypass MFA",
     ),
-    "MINS_TO_BYPASS_NETWORK_POLICY": (_null, "null", "Minutes for which no network policy holds"),
+    "MINS_TO_BYPASS_NETWORK_POLICY": (_null, "null", "Minutes to bypass the network policy"),
     "RSA_PUBLIC_KEY": (_getter(KEY_PROPERTIES[0]), "null", "Public key"),
     "RSA_PUBLIC_KEY_FP": (_fingerprint(KEY_PROPERTIES[0]), "null", "Fingerprint of the public key"),
     "RSA_PUBLIC_KEY_LAST_SET_TIME": (

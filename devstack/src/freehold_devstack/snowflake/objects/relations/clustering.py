@@ -3,7 +3,6 @@
 https://docs.snowflake.com/en/user-guide/tables-clustering-keys
 """
 
-from dataclasses import replace
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, PropertyValues
@@ -80,7 +79,7 @@ def with_recluster_suspended(table: CatalogObject) -> CatalogObject:
     """Return the table with reclustering suspended, which is the initial state of a clone."""
     if not table.properties.get(CLUSTER_BY):
         return table
-    return replace(table, properties={**table.properties, _SUSPENDED: True})
+    return table.with_properties({_SUSPENDED: True})
 
 
 # --- ALTER TABLE ---
@@ -95,7 +94,7 @@ def _parse_change(parser: Parser) -> AlterHandler:
     given = _parse_cluster_by(parser)
 
     def act(context: Context, table: CatalogObject) -> None:
-        new = replace(table, properties={**table.properties, **given})
+        new = table.with_properties(given)
         check_key(new)
         context.catalog.update(table, new)
 
@@ -105,7 +104,7 @@ def _parse_change(parser: Parser) -> AlterHandler:
 def _parse_drop(_parser: Parser) -> AlterHandler:
     def act(context: Context, table: CatalogObject) -> None:
         _require_key(table)
-        context.catalog.update(table, replace(table, properties={**table.properties, **_NO_KEY}))
+        context.catalog.set_properties(table, _NO_KEY)
 
     return act
 
@@ -114,7 +113,7 @@ def _recluster_action(*, suspend: bool) -> AlterAction:
     def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, table: CatalogObject) -> None:
             _require_key(table)
-            context.catalog.update(table, replace(table, properties={**table.properties, _SUSPENDED: suspend}))
+            context.catalog.set_properties(table, {_SUSPENDED: suspend})
 
         return act
 

@@ -242,7 +242,7 @@ def _parse_column_change(parser: Parser, count_rows: RowCounter) -> ColumnChange
     if parser.accept("SET", "DEFAULT"):
         name = parser.name(parts=4)
         if len(name) == 1 or name[-1] != "NEXTVAL":
-            raise errors.unsupported("SET DEFAULT of what is no sequence")
+            raise errors.unsupported("SET DEFAULT other than a sequence")
         return _set_sequence(name[:-1])
     if parser.accept("SET", "NOT", "NULL") or parser.accept("NOT", "NULL"):
         return _set_not_null(count_rows)
@@ -283,7 +283,7 @@ def _set_not_null(count_rows: RowCounter) -> ColumnChange:
             raise errors.virtual_column(11207, f"Cannot set NOT NULL constraint on virtual column {column.name}.")
         if column.type.base in _SEMI_STRUCTURED_TYPES and count_rows(context, table):
             raise errors.unnumbered(
-                f"Column '{column.name}' of type {column.type} of a non-empty table must take NULL."
+                f"Column '{column.name}' of type {column.type} of a non-empty table must be nullable."
             )
         return replace(column, nullable=False)
 
@@ -292,7 +292,7 @@ def _set_not_null(count_rows: RowCounter) -> ColumnChange:
 
 def _drop_not_null(_context: Context, table: CatalogObject, column: RelationColumn) -> RelationColumn:
     if any(each.type == PRIMARY_KEY and column.name in each.columns for each in constraints_of(table)):
-        raise errors.unnumbered(f"Column '{column.name}' of the primary key must not take NULL.")
+        raise errors.unnumbered(f"Column '{column.name}' of the primary key cannot be nullable.")
     return replace(column, nullable=True)
 
 

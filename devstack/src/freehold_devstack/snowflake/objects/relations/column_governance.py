@@ -115,7 +115,7 @@ def _apply_masking(
         if name in row_access_columns(relation):
             raise errors.unnumbered(f"Column '{name}' is already an argument of a row access policy.")
     if column.expression is not None and len(using) > 1:
-        raise errors.unnumbered(f"Virtual column '{column.name}' can't be masked under conditions.")
+        raise errors.unnumbered(f"Virtual column '{column.name}' can't have a conditional masking policy.")
     return replace(column, masking_policy=MaskingAttachment(policy.id, masking.using))
 
 

@@ -1,7 +1,7 @@
 """Storage, lookup and DESCRIBE output of table and view columns."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, dataclass, field
 from functools import lru_cache
 from typing import Any
 
@@ -140,7 +140,7 @@ def columns_of(relation: CatalogObject) -> tuple[RelationColumn, ...]:
 
 def with_columns(relation: CatalogObject, columns: Iterable[RelationColumn]) -> CatalogObject:
     """Return the relation with its columns replaced."""
-    return replace(relation, properties={**relation.properties, COLUMNS: tuple(map(serialize_column, columns))})
+    return relation.with_properties({COLUMNS: tuple(map(serialize_column, columns))})
 
 
 def with_column(relation: CatalogObject, changed: RelationColumn, name: str | None = None) -> CatalogObject:

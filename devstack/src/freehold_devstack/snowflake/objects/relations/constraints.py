@@ -111,7 +111,7 @@ def constraints_of(table: CatalogObject) -> tuple[Constraint, ...]:
 def with_constraints(table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
     """Return the table with its constraints replaced."""
     stored = tuple(map(serialize_constraint, constraints))
-    return replace(table, properties={**table.properties, CONSTRAINTS: stored or None})
+    return table.with_properties({CONSTRAINTS: stored or None})
 
 
 def with_constraint(table: CatalogObject, old: Constraint, new: Constraint) -> CatalogObject:

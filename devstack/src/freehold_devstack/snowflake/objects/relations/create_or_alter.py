@@ -64,9 +64,9 @@ def apply_create_or_alter(context: Context, existing: CatalogObject, draft: Cata
     names = [column.name for column in desired]
     retained = [name for name in current if name in names]
     if names[: len(retained)] != retained:
-        raise errors.unnumbered("CREATE OR ALTER TABLE can't reorder columns or add them but at the end.")
+        raise errors.unnumbered("CREATE OR ALTER TABLE can't reorder columns, and can add them only at the end.")
     before = {COLUMNS: existing.properties[COLUMNS], CONSTRAINTS: existing.properties.get(CONSTRAINTS)}
-    table = replace(draft, properties={**draft.properties, **before})
+    table = draft.with_properties(before)
     if len(retained) < len(current):
         table = remove_columns(context, table, [name for name in current if name not in names], "CASCADE")
     resolved = resolve_columns(context, draft, desired[: len(retained)])
@@ -105,4 +105,4 @@ def _replace_constraints(context: Context, table: CatalogObject, desired: Sequen
     signatures = {constraint.signature for constraint in desired}
     dropped = [constraint for signature, constraint in current.items() if signature not in signatures]
     table = drop_constraints(context, table, dropped, restrict=False)
-    return add_constraints(context, replace(table, properties={**table.properties, CONSTRAINTS: None}), named)
+    return add_constraints(context, table.with_properties({CONSTRAINTS: None}), named)

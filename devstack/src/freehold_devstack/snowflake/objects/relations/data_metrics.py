@@ -5,7 +5,6 @@ https://docs.snowflake.com/en/sql-reference/sql/alter-view, sql-reference/functi
 
 import json
 from collections.abc import Mapping
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -29,7 +28,7 @@ _INTERVALS_SECONDS = frozenset(60 * minutes for minutes in (5, 15, 30, 60, 720, 
 def _store_property(context: Context, view: CatalogObject, name: str, value: Value) -> None:
     if context.identity.edition == "STANDARD":
         raise errors.unsupported(_METRIC)
-    context.catalog.update(view, replace(view, properties={**view.properties, name: value}))
+    context.catalog.set_properties(view, {name: value})
 
 
 def _metrics(view: CatalogObject) -> dict[str, str]:

@@ -194,7 +194,8 @@ def _reference_rows(context: Context, keys: Iterable[ForeignKey]) -> Iterable[Ro
         for sequence, (referenced, column) in enumerate(zip(constraint.referenced, constraint.columns, strict=True), 1):
             yield (
                 foreign_key.table.created_on, *target, referenced, *source, column, sequence, constraint.update_rule,
-                constraint.delete_rule, constraint.name, key.name, constraint.deferrability, _format_bool(constraint.rely),
+                constraint.delete_rule, constraint.name, key.name, constraint.deferrability,
+                _format_bool(constraint.rely),
                 constraint.comment,
             )  # fmt: skip
 

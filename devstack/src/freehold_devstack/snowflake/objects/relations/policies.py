@@ -95,7 +95,7 @@ def row_access_columns(relation: CatalogObject) -> frozenset[str]:
 
 def _with_row_access(relation: CatalogObject, access: RowAccessAttachment | None) -> CatalogObject:
     values = None if access is None else asdict(access)
-    return replace(relation, properties={**relation.properties, ROW_ACCESS_POLICY: values})
+    return relation.with_properties({ROW_ACCESS_POLICY: values})
 
 
 def with_renamed_arguments(
@@ -233,7 +233,7 @@ class _PolicyType:
         return {"policy": name, "on": parse_column_names(parser) if has_columns else ()}
 
     def _with_policy(self, relation: CatalogObject, attachment: Value) -> CatalogObject:
-        return replace(relation, properties={**relation.properties, self.kind: attachment})
+        return relation.with_properties({self.kind: attachment})
 
     def clauses(self) -> tuple[CustomClause, ...]:
         def parse(parser: Parser) -> PropertyValues:
@@ -307,7 +307,7 @@ def with_renamed_keys(relation: CatalogObject, rename: Callable[[tuple[str, ...]
     updated: PropertyValues = {
         kind: {"policy": name, "on": rename(on)} for kind, name, on in attached_policies(relation)
     }
-    return replace(relation, properties={**relation.properties, **updated})
+    return relation.with_properties(updated)
 
 
 def check_policies_exist(context: Context, draft: CatalogObject) -> None:

@@ -4,7 +4,7 @@ https://docs.snowflake.com/en/user-guide/search-optimization-service
 """
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
@@ -75,7 +75,7 @@ def _with_targets(context: Context, table: CatalogObject, on: Targets) -> Catalo
     before: Any = table.properties.get(SEARCH_OPTIMIZATION)
     since = before["since"] if before else context.now
     values = {"on": on, "since": since} if on else None
-    return replace(table, properties={**table.properties, SEARCH_OPTIMIZATION: values})
+    return table.with_properties({SEARCH_OPTIMIZATION: values})
 
 
 def _check_allowed(context: Context, table: CatalogObject) -> None:

@@ -116,7 +116,7 @@ def _set_secrets(parser: Parser) -> AlterHandler:
     given = _parse_secrets(parser)
 
     def act(context: Context, routine: CatalogObject) -> None:
-        changed = replace(routine, properties={**routine.properties, **given})
+        changed = routine.with_properties(given)
         check_altered_properties(context, changed, frozenset(given))
         context.catalog.update(routine, changed)
 
@@ -127,7 +127,7 @@ def keyword_action(keywords: str, name: str, value: Value) -> AlterAction:
     """Return an ALTER action whose keywords set a property to a fixed value."""
 
     def act(context: Context, routine: CatalogObject) -> None:
-        context.catalog.update(routine, replace(routine, properties={**routine.properties, name: value}))
+        context.catalog.set_properties(routine, {name: value})
 
     return AlterAction(keywords, lambda _: act)
 

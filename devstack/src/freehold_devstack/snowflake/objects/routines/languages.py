@@ -11,7 +11,7 @@ from freehold_devstack.snowflake.objects.routines.python import SNOWPARK, packag
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import DataType
-from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser, phrases
+from freehold_devstack.snowflake.sql.parser import IDENTIFIER_PATTERN, STAGE_PATTERN, Literal, Name, Parser, phrases
 from freehold_devstack.snowflake.sql.tokens import TokenKind, tokenize
 from freehold_devstack.snowflake.sql.values import InvalidValueError, Scalar, Value
 
@@ -149,10 +149,7 @@ def _name(value: Value) -> Name:
 
 # --- Imports ---
 
-_IDENTIFIER_PATTERN = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
-_STAGED_FILE_PATTERN = re.compile(
-    rf"@(?:~|%{_IDENTIFIER_PATTERN}|(?P<stage>{_IDENTIFIER_PATTERN}(?:\.{_IDENTIFIER_PATTERN}){{0,2}}))/(?P<path>.+)"
-)
+_STAGED_FILE_PATTERN = re.compile(rf"@(?:~|%{IDENTIFIER_PATTERN}|{STAGE_PATTERN})/(?P<path>.+)")
 
 
 def _imports(routine: CatalogObject) -> tuple[str, ...]:

@@ -122,7 +122,8 @@ def check_handler(
     ):
         parameter_count = len(definition.args.posonlyargs) + len(definition.args.args)
         raise handler_error(
-            f"Python function is defined with {parameter_count} arguments, but UDF definition contains {len(arguments)} arguments"
+            f"Python function is defined with {parameter_count} arguments, but UDF definition "
+            f"contains {len(arguments)} arguments"
         )
 
 

@@ -138,7 +138,7 @@ def call_signatures(routine: CatalogObject) -> set[tuple[str, ...]]:
 
 
 def parse_arguments(parser: Parser) -> PropertyValues:
-    """Parse `([<name> <type> [DEFAULT <expression>] [, …]])`, which `[{ COPY | IGNORE } GRANTS] RETURNS` must follow."""
+    """Parse `([<name> <type> [DEFAULT <expression>] [, …]])` before `[{ COPY | IGNORE } GRANTS] RETURNS`."""
     return _parse_signature(parser, allow_modes=False)
 
 

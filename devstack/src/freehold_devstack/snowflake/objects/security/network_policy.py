@@ -101,7 +101,7 @@ def _parse_rule_change(name: str, parser: Parser, *, add: bool) -> AlterHandler:
         changed = _resolve_rule_ids(context, policy, names)
         kept = [rule for rule in old if add or rule not in changed]
         new = (*kept, *(rule for rule in dict.fromkeys(changed) if add and rule not in old))
-        altered = replace(policy, properties={**policy.properties, name: new})
+        altered = policy.with_properties({name: new})
         check_policy_change(context, altered)
         context.catalog.update(policy, altered)
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from ipaddress import IPv4Network, IPv6Network
 
@@ -48,7 +47,7 @@ _ALL_MODES = tuple(dict.fromkeys(mode for modes in _MODES_BY_TYPE.values() for m
 _UNRESOLVABLE_MESSAGE = (
     "One or more values might be an unresolvable host name. Verify all hosts are resolvable, or use a wildcard pattern."
 )
-_INVALID_FORMAT_MESSAGE = "One or more values are not of the form that the type of the rule has."
+_INVALID_FORMAT_MESSAGE = "One or more values are not valid for the type of the rule."
 
 _HOST_PATTERN = re.compile(r"(?!-)[a-z0-9*-]+(\.(?!-)[a-z0-9-]+)*\.[a-z]{2,}", re.IGNORECASE)
 _PORT_PATTERN = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")
@@ -116,7 +115,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     if "VALUE_LIST" in given:
         _check_values(kind, rule_values(draft))
     # Store an omitted list as an empty one.
-    return replace(draft, properties={**draft.properties, "VALUE_LIST": rule_values(draft)})
+    return draft.with_properties({"VALUE_LIST": rule_values(draft)})
 
 
 def _check_values(kind: str, value_list: Sequence[str]) -> None:

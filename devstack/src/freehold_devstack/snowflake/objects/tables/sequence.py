@@ -69,7 +69,7 @@ _parse_increment = partial(_parse_number, "INCREMENT", "BY")
 
 def _update_action(given: PropertyValues) -> AlterHandler:
     def act(context: Context, sequence: CatalogObject) -> None:
-        changed = replace(sequence, properties={**sequence.properties, **given})
+        changed = sequence.with_properties(given)
         context.catalog.update(sequence, _normalize(context, changed, frozenset(given)))
 
     return act

@@ -74,7 +74,7 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     if COLUMNS in given and existing is not None:
         if "CHANGE_TRACKING" not in given:
             tracking = existing.properties["CHANGE_TRACKING"]
-            draft = replace(draft, properties={**draft.properties, "CHANGE_TRACKING": tracking})
+            draft = draft.with_properties({"CHANGE_TRACKING": tracking})
         draft = apply_create_or_alter(context, existing, draft)
     elif COLUMNS in given:
         draft = _build_from_columns(context, _inherit_transient(context, draft))
@@ -90,7 +90,7 @@ def _inherit_transient(context: Context, draft: CatalogObject) -> CatalogObject:
     """Make a table in a transient schema transient, unless it is temporary."""
     inherited = draft.parent is not None and context.catalog[draft.parent].properties["TRANSIENT"]
     transient = draft.properties["TRANSIENT"] or bool(inherited)
-    return replace(draft, properties={**draft.properties, "TRANSIENT": transient})
+    return draft.with_properties({"TRANSIENT": transient})
 
 
 def _build_from_columns(context: Context, draft: CatalogObject) -> CatalogObject:
@@ -98,7 +98,7 @@ def _build_from_columns(context: Context, draft: CatalogObject) -> CatalogObject
     constraints = constraints_of(draft)
     table = with_columns(draft, resolve_columns(context, draft, columns_of(draft)))
     table = policies.attach_declared_policy(context, table)
-    return add_constraints(context, replace(table, properties={**table.properties, CONSTRAINTS: None}), constraints)
+    return add_constraints(context, table.with_properties({CONSTRAINTS: None}), constraints)
 
 
 def _build_from_source(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -113,11 +113,11 @@ def _build_from_source(context: Context, draft: CatalogObject, given: frozenset[
 
 
 def _as_permanent(draft: CatalogObject) -> CatalogObject:
-    return replace(draft, properties={**draft.properties, "TRANSIENT": False})
+    return draft.with_properties({"TRANSIENT": False})
 
 
 def _like_properties(source: CatalogObject) -> PropertyValues:
-    """Return the properties that LIKE copies: columns with tags, constraints and the clustering key, but no policies."""
+    """Return the properties that LIKE copies: columns with tags, constraints and clustering key, but no policies."""
     columns = (replace(column, masking_policy=None) for column in columns_of(source))
     copied = (CONSTRAINTS, *clustering.PROPERTIES)
     return {COLUMNS: tuple(map(serialize_column, columns)), **{name: source.properties.get(name) for name in copied}}

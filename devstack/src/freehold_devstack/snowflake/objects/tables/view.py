@@ -215,7 +215,7 @@ def _apply_create_or_alter(
         for column in columns
     ]
     tracking = (draft if "CHANGE_TRACKING" in given else existing).properties["CHANGE_TRACKING"]
-    return with_columns(replace(draft, properties={**draft.properties, "CHANGE_TRACKING": tracking}), merged)
+    return with_columns(draft.with_properties({"CHANGE_TRACKING": tracking}), merged)
 
 
 def _apply_alter(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -234,13 +234,13 @@ def _set_change_tracking(context: Context, view: CatalogObject, *, enabled: bool
         context.require(OWNERSHIP, source)
         if source.kind == view.kind:
             _set_change_tracking(context, source, enabled=enabled)
-        context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": enabled}))
+        context.catalog.set_properties(source, {"CHANGE_TRACKING": enabled})
 
 
 def _secure_action(keywords: str, *, secure: bool) -> AlterAction:
     def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, view: CatalogObject) -> None:
-            context.catalog.update(view, replace(view, properties={**view.properties, "SECURE": secure}))
+            context.catalog.set_properties(view, {"SECURE": secure})
 
         return act
 

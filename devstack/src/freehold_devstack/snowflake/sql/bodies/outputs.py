@@ -122,7 +122,7 @@ def infer_outputs(
         raise errors.unsupported(str(error)) from None
     check_grouping(qualified, origin)
     if any(select.is_star for select in typed.selects):
-        raise errors.unsupported("SELECT * from what is neither a table nor a view")
+        raise errors.unsupported("SELECT * from a source other than a table or view")
     return tuple(OutputColumn(select.alias_or_name, _infer_type(select)) for select in typed.selects)
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
+from freehold_devstack.snowflake.sql.results import DONE, ResultSet, objects_affected
 from freehold_devstack.snowflake.statements.grants import privileges, shares
 from freehold_devstack.snowflake.statements.grants.privileges import (
     IMPORTED,
@@ -58,7 +58,7 @@ class _PrivilegeStatement:
             raise errors.bulk_restricted(verb, self.securable.kind, self.grantee.kind)
 
     def _affected_result(self, objects: int) -> ResultSet:
-        return status(f"Statement executed successfully. {objects} objects affected.")
+        return objects_affected(objects)
 
 
 @dataclass(frozen=True)

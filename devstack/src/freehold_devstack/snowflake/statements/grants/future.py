@@ -117,7 +117,7 @@ class GrantFuture(_FuturePrivileges):
         if self.objects.kind == "STAGE" and WRITE in self._effective_privileges:
             granted = {grant.privilege for grant in find_future_grants(context, container, self.objects, grantee)}
             if READ not in granted.union(self._effective_privileges):
-                raise errors.unnumbered("A future grant of WRITE on stages takes one of READ.")
+                raise errors.unnumbered("A future grant of WRITE on stages requires a future grant of READ.")
         for privilege in self._effective_privileges:
             add_future_grant(context, container, self.objects, grantee, privilege, grant_option=self.grant_option)
         return DONE

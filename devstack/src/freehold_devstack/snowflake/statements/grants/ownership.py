@@ -7,7 +7,7 @@ from freehold_devstack.snowflake.catalog.model import Context, StatementForm
 from freehold_devstack.snowflake.catalog.store import ROLE_KINDS, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
-from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
+from freehold_devstack.snowflake.sql.results import DONE, ResultSet, objects_affected
 from freehold_devstack.snowflake.statements.grants.future import (
     add_future_grant,
     check_future_grantee,
@@ -65,7 +65,7 @@ class GrantOwnership:
                 error.keeps_changes = transferred > 0
                 raise
         if isinstance(self.securable, AllObjects):
-            return status(f"Statement executed successfully. {len(objects)} objects affected.")
+            return objects_affected(len(objects))
         return DONE
 
     def _resolve_new_owner(self, context: Context) -> CatalogObject:
@@ -111,7 +111,7 @@ class GrantOwnership:
         ancestor_ids = {ancestor.id for ancestor in context.catalog.lineage(obj)} - {obj.id}
         if role.kind == DATABASE_ROLE and role.parent not in ancestor_ids:
             raise errors.unnumbered(
-                f"Database role '{context.format_path(role)}' can only own what is in its own database."
+                f"Database role '{context.format_path(role)}' can only own objects in its own database."
             )
         schema, has_manage_grants = managed_schema(context, obj), manages_grants(context)
         if not (has_manage_grants or context.authorizer.owns(obj if schema is None else schema)):

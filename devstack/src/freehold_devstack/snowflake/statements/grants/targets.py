@@ -229,21 +229,18 @@ def parse_grantee(parser: Parser, *kinds: str) -> Grantee:
     return Grantee(kind, parser.name(parts=2 if kind == DATABASE_ROLE else 1))
 
 
-_GrantTarget = ExistingSecurable | FutureObjects
-
-
-def _format_privileges_on(privileges: Sequence[str], on: _GrantTarget) -> str:
+def _format_privileges_on(privileges: Sequence[str], on: Securable) -> str:
     return f"{', '.join(privileges) or 'ALL'} ON {on}"
 
 
-def grant_form(privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, grant_option: bool) -> StatementForm:
+def grant_form(privileges: Sequence[str], on: Securable, grantee: Grantee, *, grant_option: bool) -> StatementForm:
     """Return the form of a GRANT. Empty `privileges` means ALL."""
     option = " WITH GRANT OPTION" if grant_option else ""
     return StatementForm("GRANT", "", (), f"{_format_privileges_on(privileges, on)} TO {grantee}{option}")
 
 
 def revoke_form(
-    privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, option_only: bool, cascade: bool
+    privileges: Sequence[str], on: Securable, grantee: Grantee, *, option_only: bool, cascade: bool
 ) -> StatementForm:
     """Return the form of a REVOKE. Empty `privileges` means ALL."""
     option = "GRANT OPTION FOR " if option_only else ""

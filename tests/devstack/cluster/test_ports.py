@@ -41,4 +41,4 @@ def test_port_conflict_at_startup_names_port(tmp_path: Path) -> None:
         port = taken.getsockname()[1]
         command = (prebuilt_binaries().path("etcd"), f"--listen-peer-urls=http://127.0.0.1:{port}")
         code = subprocess.run(command, cwd=tmp_path, stderr=output, timeout=60, check=False).returncode
-    assert str(exit_error("etcd", code, log)).startswith(f"etcd cannot listen on port {port}: another program")
+    assert str(exit_error("etcd", code, log)).startswith(f"etcd cannot listen on port {port}: the port is in use")

@@ -111,7 +111,9 @@ def test_missing_go_error_names_required_version() -> None:
 
 def test_go_too_old_to_download_toolchains_is_rejected(bin_dir: Path) -> None:
     fake_program(bin_dir, "go", "go1.19.8\n")
-    with pytest.raises(MissingPrerequisiteError, match=r"Go 1\.26\.0 builds .*go is go1\.19\.8\n.*GOTOOLCHAIN=auto"):
+    with pytest.raises(
+        MissingPrerequisiteError, match=r"needs Go 1\.26\.0, but .*go is go1\.19\.8\n.*GOTOOLCHAIN=auto"
+    ):
         prerequisites.ensure_go("1.26.0")
 
 

@@ -78,5 +78,5 @@ def test_until_returns_on_condition_or_times_out_with_description() -> None:
     event = threading.Event()
     threading.Timer(0.1, event.set).start()
     wait_until(event.is_set, 5, "the event")
-    with pytest.raises(StartError, match=r"in vain for the moon to fall\nlook up"):
+    with pytest.raises(StartError, match=r"timed out .* waiting for the moon to fall\nlook up"):
         wait_until(lambda: False, 0, "the moon to fall", lambda: "look up")

@@ -88,7 +88,7 @@ def _check_permissions() -> None:
     )
     if sys.platform != "linux" or os.geteuid() != 0:
         raise MissingPrerequisiteError(
-            "the cluster tier needs root on Linux to create network namespaces, mounts and cgroups",
+            "the cluster tier creates network namespaces, mounts and cgroups, so it needs root on Linux",
             f'install Go, and run `sudo env "PATH=$PATH" make TARGET`; {alternatives}',
         )
     if not _is_installed("unshare"):
@@ -179,7 +179,10 @@ def ensure_go(needed: str) -> str:
     Raises:
         MissingPrerequisiteError: Go is missing, or is too old and cannot download a newer toolchain.
     """
-    remedy = f"install Go {needed} or later and put it on PATH; with Go 1.21 or later, you can instead set GOTOOLCHAIN=auto to download Go {needed} from `go env GOPROXY`"
+    remedy = (
+        f"install Go {needed} or later and put it on PATH; with Go 1.21 or later, you can instead set "
+        f"GOTOOLCHAIN=auto to download Go {needed} from `go env GOPROXY`"
+    )
     path = shutil.which("go", path=SYSTEM_PATH)
     if path is None and os.geteuid() == 0:
         if _is_go_sufficient(_apt_candidate("golang-go"), needed, os.environ.get("GOTOOLCHAIN", "local")):

@@ -30,7 +30,8 @@ def serve(
     seed: Annotated[
         Path | None,
         _file_option(
-            "YAML or JSON file with the initial accounts, users, roles and statements. Defaults to the account FREEHOLD-DEVSTACK without users."
+            "YAML or JSON file with the initial accounts, users, roles and statements. "
+            "Defaults to the account FREEHOLD-DEVSTACK without users."
         ),
     ] = None,
     host: Annotated[str, typer.Option(help="Address to listen on.")] = "127.0.0.1",

@@ -20,7 +20,6 @@ from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.sql.errors import LoginError
 from tests.devstack.snowflake.helpers import (
     Connect,
-    ManualClock,
     UserKeys,
     fetch_rows,
     http_client,
@@ -28,6 +27,7 @@ from tests.devstack.snowflake.helpers import (
     login_error_number,
     private_der,
 )
+from tests.harness.fakes.clock import ManualClock
 
 
 @pytest.mark.parametrize("kind", ["rsa", "ec"])
@@ -47,7 +47,9 @@ async def test_unregistered_key_is_rejected_and_cause_is_journaled(
     assert "fingerprint" in attempt.detail
 
 
-async def test_expired_jwt_is_rejected(emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock) -> None:
+async def test_expired_jwt_is_rejected(
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
+) -> None:
     clock.now += 600
     assert await login_error_number(connect, emulator) == 390144
 
@@ -67,7 +69,7 @@ async def test_disabled_user_is_rejected(emulator: SnowflakeEmulator, connect: C
 
 
 async def test_repeated_wrong_passwords_lock_user_temporarily(
-    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
 ) -> None:
     for _ in range(MAX_FAILED_ATTEMPTS):
         assert await login_error_number(connect, emulator, password="wrong") == 390100
@@ -84,7 +86,7 @@ def operator_column(emulator: SnowflakeEmulator, column: str) -> object:
 
 
 async def test_show_users_reports_last_successful_login(
-    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
 ) -> None:
     assert operator_column(emulator, "last_success_login") is None
     await login_error_number(connect, emulator, password="wrong")

@@ -14,13 +14,13 @@ from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from tests.devstack.snowflake.helpers import (
     Connect,
-    ManualClock,
     StartEmulator,
     error_number,
     fetch_rows,
     http_client,
     login_error_number,
 )
+from tests.harness.fakes.clock import ManualClock
 
 ISSUER = "https://issuer.test"
 EXTERNAL_ISSUER = "https://kubernetes.test"
@@ -119,7 +119,7 @@ async def test_pat_of_disabled_user_is_rejected(emulator: SnowflakeEmulator, con
     assert await login_error_number(connect, emulator, **pat("pat-of-off", user="OFF")) == 390101
 
 
-async def test_pat_expires(seed: Seed, start: StartEmulator, connect: Connect, clock: ManualClock) -> None:
+async def test_pat_expires(seed: Seed, start: StartEmulator, connect: Connect, clock: ManualClock[float]) -> None:
     token = seed.accounts[0].users["ROBOT"].access_tokens["GOOD"]
     token.expires_at = datetime.fromtimestamp(clock.now + 10, UTC)
     emulator = await start()

@@ -14,7 +14,6 @@ from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.sql.errors import SqlError
 from tests.devstack.snowflake.helpers import (
     Connect,
-    ManualClock,
     PrivateKey,
     UserKeys,
     error_number,
@@ -22,6 +21,7 @@ from tests.devstack.snowflake.helpers import (
     login_error_number,
     private_der,
 )
+from tests.harness.fakes.clock import ManualClock
 
 RunSql = Callable[[str], list[tuple[object, ...]]]
 """Executes a statement as ACCOUNTADMIN."""
@@ -119,7 +119,7 @@ async def test_user_properties_block_login(
 
 
 async def test_lock_and_user_expire_over_time(
-    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock, run: RunSql
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float], run: RunSql
 ) -> None:
     run("ALTER USER made SET MINS_TO_UNLOCK = 5 DAYS_TO_EXPIRY = 2")
     clock.now += 301

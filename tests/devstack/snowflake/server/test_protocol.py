@@ -12,13 +12,13 @@ from freehold_devstack.snowflake.engine.seed import Seed, SeedUser
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from tests.devstack.snowflake.helpers import (
     Connect,
-    ManualClock,
     StartEmulator,
     error_number,
     fetch_rows,
     http_client,
     log_in,
 )
+from tests.harness.fakes.clock import ManualClock
 
 
 def is_running(pattern: str) -> Any:
@@ -30,7 +30,9 @@ def is_running(pattern: str) -> Any:
     return condition
 
 
-async def test_cells_arrive_as_python_values(emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock) -> None:
+async def test_cells_arrive_as_python_values(
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
+) -> None:
     connection = await connect(emulator, session_parameters={"TIMEZONE": "UTC"})
     [(one, text, null, now)] = await fetch_rows(connection, "SELECT 1, 'it''s', NULL, CURRENT_TIMESTAMP()")
     assert (one, text, null) == (1, "it's", None)
@@ -48,7 +50,7 @@ async def test_error_has_number_sqlstate_query_id_and_message(emulator: Snowflak
 
 
 async def test_expired_session_token_is_renewed_transparently(
-    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
 ) -> None:
     connection = await connect(emulator)
     [(session,)] = await fetch_rows(connection, "SELECT CURRENT_SESSION()")
@@ -57,7 +59,7 @@ async def test_expired_session_token_is_renewed_transparently(
 
 
 async def test_session_cannot_be_renewed_after_master_token_expires(
-    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock
+    emulator: SnowflakeEmulator, connect: Connect, clock: ManualClock[float]
 ) -> None:
     connection = await connect(emulator)
     clock.now += 14401

@@ -15,13 +15,13 @@ from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.sql.errors import LoginError
 from tests.devstack.snowflake.helpers import (
     Connect,
-    ManualClock,
     StartEmulator,
     error_number,
     fetch_rows,
     http_client,
     log_in,
 )
+from tests.harness.fakes.clock import ManualClock
 
 FIVE_MINUTES = 300
 
@@ -72,11 +72,11 @@ def send(http: aiohttp.ClientSession, sql: str, **body: Any) -> Any:
 
 
 @pytest.fixture
-def store(clock: ManualClock) -> SessionStore:
+def store(clock: ManualClock[float]) -> SessionStore:
     return SessionStore(clock, validity=100, master_validity=1000)
 
 
-def test_idle_session_expires(store: SessionStore, clock: ManualClock) -> None:
+def test_idle_session_expires(store: SessionStore, clock: ManualClock[float]) -> None:
     pair = store.open(Session(1, "A", None, 1))
     clock.now += 1000
     with pytest.raises(LoginError) as expired:
@@ -86,7 +86,7 @@ def test_idle_session_expires(store: SessionStore, clock: ManualClock) -> None:
     assert (expired.value.number, idle.value.number) == (390112, 390114)
 
 
-def test_request_resets_idle_time(store: SessionStore, clock: ManualClock) -> None:
+def test_request_resets_idle_time(store: SessionStore, clock: ManualClock[float]) -> None:
     pair = store.open(Session(1, "A", None, 1))
     clock.now += 99
     store.session(pair.token)
@@ -103,7 +103,7 @@ def test_master_token_is_single_use(store: SessionStore) -> None:
     assert store.session(renewed.token) is pair.session
 
 
-async def test_heartbeat_keeps_session_alive(emulator: SnowflakeEmulator, clock: ManualClock) -> None:
+async def test_heartbeat_keeps_session_alive(emulator: SnowflakeEmulator, clock: ManualClock[float]) -> None:
     async with http_client(emulator) as http:
         tokens = await log_in(http)
         for _ in range(2):
@@ -159,7 +159,7 @@ async def test_closing_aborts_running_queries_except_async_ones(
     [("TRUE", FIVE_MINUTES, "000604"), ("TRUE", FIVE_MINUTES - 1, "ok"), ("FALSE", 10 * FIVE_MINUTES, "ok")],
 )
 async def test_abort_detached_query_aborts_after_five_minutes(
-    start: StartEmulator, clock: ManualClock, setting: str, waited: float, outcome: str
+    start: StartEmulator, clock: ManualClock[float], setting: str, waited: float, outcome: str
 ) -> None:
     emulator = await start(answer_within=60)
     async with logged_in(emulator) as http:
@@ -176,7 +176,7 @@ async def test_abort_detached_query_aborts_after_five_minutes(
 
 
 async def test_polling_prevents_abort_of_detached_query(
-    emulator: SnowflakeEmulator, raw: aiohttp.ClientSession, clock: ManualClock
+    emulator: SnowflakeEmulator, raw: aiohttp.ClientSession, clock: ManualClock[float]
 ) -> None:
     async with send(raw, "ALTER SESSION SET ABORT_DETACHED_QUERY = TRUE") as response:
         assert (await response.json())["success"]

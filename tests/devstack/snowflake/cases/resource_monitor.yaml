@@ -111,7 +111,7 @@ notified users:
   - CREATE USER b EMAIL = 'b@example.com'
   - CREATE USER c EMAIL = 'c@example.com'
   - CREATE USER d EMAIL = 'd@example.com'
-  - {sql: 'ALTER RESOURCE MONITOR rm SET NOTIFY_USERS = (a, b, c, d, john, "Jane Smith")', error: '999999', sqlstate: '99999', text: At most 5 users}
+  - {sql: 'ALTER RESOURCE MONITOR rm SET NOTIFY_USERS = (a, b, c, d, john, "Jane Smith")', error: '999999', sqlstate: '99999', text: At most 5 non-administrator users}
   - GRANT ROLE ACCOUNTADMIN TO USER a
   - {sql: 'ALTER RESOURCE MONITOR rm SET NOTIFY_USERS = (a, b, c, d, john, "Jane Smith")', status: Statement executed successfully.}
 

@@ -60,7 +60,7 @@ kinds that do not support tags:
     error: '391801'
     sqlstate: '0A000'
     text: Object tagging not supported for object type APPLICATION.
-  - {sql: "SELECT SYSTEM$GET_TAG(NULL, 'w', 'WAREHOUSE')", error: '999999', sqlstate: '99999', text: The arguments of SYSTEM$GET_TAG must be texts.}
+  - {sql: "SELECT SYSTEM$GET_TAG(NULL, 'w', 'WAREHOUSE')", error: '999999', sqlstate: '99999', text: The arguments of SYSTEM$GET_TAG must be strings.}
   - sql: "SELECT * FROM TABLE(d.INFORMATION_SCHEMA.TAG_REFERENCES('q', 'SEQUENCE'))"
     error: '391801'
     sqlstate: '0A000'

@@ -168,9 +168,9 @@ def exercise_control_client(control: ControlClient) -> None:
         control.assert_only_reads()
     control.freeze("DEVSTACK")
     control.thaw("FREEHOLD-DEVSTACK")
-    with pytest.raises(ControlApiError, match="no account ELSEWHERE"):
+    with pytest.raises(ControlApiError, match="account ELSEWHERE not found"):
         control.freeze("ELSEWHERE")
-    with pytest.raises(ControlApiError, match="no account ELSEWHERE"):
+    with pytest.raises(ControlApiError, match="account ELSEWHERE not found"):
         control.fault("SELECT", "hang", account="ELSEWHERE")
     control.skew(60)
     control.fault("SELECT", "error", number=603)
@@ -178,7 +178,7 @@ def exercise_control_client(control: ControlClient) -> None:
 
 
 async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    instance = SimpleNamespace(name="demo", state=SimpleNamespace(directory=tmp_path), joined=nullcontext)
+    instance = SimpleNamespace(name="demo", state=SimpleNamespace(directory=tmp_path), enter_network=nullcontext)
     monkeypatch.setattr(cli, "select_instance", lambda _name: instance)
     with pytest.raises(DevstackError, match="has no Snowflake account"):
         cli.sql("SHOW ROLES")

@@ -225,8 +225,10 @@ class SnowflakeClient:
     async def _find_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, rows: Iterable[Row]
     ) -> Row | None:
-        account = settings.account_key or ((await self._session_info(settings)).key if kind.show.row_filter else "")
-        return kind.find_row(target, rows, account)
+        if settings.account_key or kind.show.row_filter is None:
+            return kind.find_row(target, rows, settings.account_key or "")
+        async with self._pool.session(settings) as session:
+            return kind.find_row(target, rows, session.info.key)
 
     async def _with_created_on(
         self,

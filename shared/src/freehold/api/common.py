@@ -8,26 +8,22 @@ from typing import Annotated, Final, Literal
 
 from pydantic import Field, StringConstraints
 from pydantic.config import JsonDict
-from pydantic_core import CoreSchema, core_schema
 
 from freehold.api.model import Model
+from freehold.api.text import Content, Text
 from freehold.base.identifiers import MAX_LENGTH
 
 Name = Annotated[str, StringConstraints(min_length=1, max_length=MAX_LENGTH, pattern=r"^[^\x00]+$")]
 """One part of a name in Snowflake. Case-sensitive. Dots, spaces and quotes are ordinary characters."""
 
-ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253)]
+OwnName = Annotated[Name, Content.OWN_NAME]
+"""Name of the object that the resource manages."""
+
+PartName = Annotated[Name, Content.PART_NAME]
+"""Name of a column, argument, constraint or container of an object that another field names."""
+
+ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253), Content.KUBERNETES_NAME]
 """Name of a Kubernetes object."""
-
-
-@dataclass(frozen=True)
-class OneOf:
-    """Equivalent of `Literal` for values that are listed in a constant: `Annotated[str, OneOf(VALUES)]`."""
-
-    values: tuple[str, ...]
-
-    def __get_pydantic_core_schema__(self, _source: object, _handler: object) -> CoreSchema:
-        return core_schema.literal_schema(list(self.values))
 
 
 class Reference(Model):
@@ -124,7 +120,7 @@ class SecretKeyReference(Model):
 
     name: ObjectName
     """Name of the Secret."""
-    key: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
     """Key in its data."""
 
     def __str__(self) -> str:

@@ -14,6 +14,7 @@ MAX_LENGTH = 255
 
 _UNQUOTED = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
+_BEFORE_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(])*+)\(')
 
 
 class InvalidName(ValueError):
@@ -67,6 +68,12 @@ def split(text: str) -> tuple[str, ...]:
             break
         position += 1
     raise InvalidName(f"not a dotted name: {text!r}")
+
+
+def split_signature(text: str) -> tuple[str, ...]:
+    """Like `split`, but ignore the argument types that follow the name of a function or procedure."""
+    match = _BEFORE_ARGUMENTS.match(text)
+    return split(match[1].strip() if match else text)
 
 
 def split_in_database(text: str) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from freehold.api.common import ObjectName
 from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule
+from freehold.api.text import Content
 from freehold.base.identity import Identity, Name
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
 from freehold.kube.objects import Key
@@ -29,7 +30,7 @@ from freehold.postgres.api.common import (
     ObjectReference,
     Opaque,
     PhasedStatus,
-    Text,
+    ShortText,
     grow_only_rule,
 )
 from freehold.postgres.api.database import DATABASE_CLASS, Extension, RoleName
@@ -244,9 +245,9 @@ class AllowedAdoption(Model):
 
     namespace: ObjectName
     """The namespace."""
-    databases: Annotated[list[Text], Field(max_length=100)] | None = None
+    databases: Annotated[list[ShortText], Field(max_length=100)] | None = None
     """Databases, with all their data."""
-    roles: Annotated[list[RoleName], Field(max_length=300)] | None = None
+    roles: Annotated[list[Annotated[RoleName, Content.TEXT]], Field(max_length=300)] | None = None
     """Roles, with all that they own or were granted, in whichever database."""
 
 
@@ -271,7 +272,7 @@ class PostgresClusterSpec(ClusterSettings):
     """Upgrades to another major version."""
     allowed_namespaces: Annotated[list[ObjectName], Field(max_length=1000)] | None = None
     """Namespaces beside its own whose PostgresDatabases may use it. "*" means all."""
-    allowed_extensions: Annotated[list[Extension], Field(max_length=100)] | None = None
+    allowed_extensions: Annotated[list[Annotated[Extension, Content.TEXT]], Field(max_length=100)] | None = None
     """Extensions that PostgresDatabases may have the superuser install, beside PostgreSQL's own trusted ones and
     pg_stat_statements."""
     allowed_adoptions: Annotated[list[AllowedAdoption], Field(max_length=100)] | None = None

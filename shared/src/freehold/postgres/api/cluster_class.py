@@ -10,6 +10,7 @@ from freehold.api.common import ObjectName
 from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, only_when
+from freehold.api.text import Content, Text
 from freehold.base.quantity import Quantity
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api import validation
@@ -22,8 +23,8 @@ from freehold.postgres.api.common import (
     KeySelector,
     Opaque,
     PhasedStatus,
+    ShortText,
     StringMap,
-    Text,
 )
 from freehold.postgres.api.settings import Affinity, ClusterSettings, TopologySpread, Version, settings_model_config
 
@@ -66,15 +67,15 @@ class WalArchive(Model):
 class BarmanObjectStore(Model):
     """S3-compatible object storage, accessed through CloudNativePG's Barman Cloud plugin."""
 
-    destination_path: Text
+    destination_path: ShortText
     """Where backups lie, as s3://bucket/path. Each cluster has the folder namespace/name below it."""
-    endpoint_url: Text | None = Field(default=None, alias="endpointURL")
+    endpoint_url: ShortText | None = Field(default=None, alias="endpointURL")
     """URL of the storage; by default that of AWS."""
     s3_credentials: S3Credentials
     """Keys for it, from Secrets in each cluster's own namespace."""
     wal: WalArchive | None = None
     """How the write-ahead log is stored."""
-    retention_policy: Annotated[str, StringConstraints(pattern=r"^[1-9][0-9]*d$", max_length=8)] | None = None
+    retention_policy: Annotated[Text, StringConstraints(pattern=r"^[1-9][0-9]*d$", max_length=8)] | None = None
     """How long backups are kept, as `30d`. By default for ever."""
 
 
@@ -125,7 +126,7 @@ class ClassConfig(ClusterSettings):
 
     instances: int = Field(default=1, ge=1, le=10)
     """Number of servers: one primary, the others its standbys."""
-    storage: Quantity = "50Gi"
+    storage: Annotated[Quantity, Content.TEXT] = "50Gi"
     """Size of each server's volume."""
     postgres_version: Version = "18"
     """Version of PostgreSQL: `17` for its latest minor release, or `17.6`. Clusters can't have an older one."""

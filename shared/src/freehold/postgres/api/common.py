@@ -11,6 +11,7 @@ from pydantic.config import JsonDict
 from freehold.api.common import ObjectName, Status
 from freehold.api.model import Model
 from freehold.api.resource import AGE, VERSION, PrinterColumn, ResourceType, Rule
+from freehold.api.text import Content, Text
 from freehold.base.identity import digest
 
 POSTGRES_GROUP = "postgres.freehold.dev"
@@ -21,10 +22,13 @@ CLUSTER_CLASSES = ResourceType(
 CLUSTERS = ResourceType(POSTGRES_GROUP, VERSION, "postgresclusters", "PostgresCluster")
 DATABASES = ResourceType(POSTGRES_GROUP, VERSION, "postgresdatabases", "PostgresDatabase")
 
-Text = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
-StringMap = Annotated[dict[str, Annotated[str, StringConstraints(max_length=4096)]], Field(max_length=500)]
+ShortString = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+ShortText = Annotated[ShortString, Content.TEXT]
+StringMap = Annotated[dict[Text, Annotated[Text, StringConstraints(max_length=4096)]], Field(max_length=500)]
 
-Opaque = Annotated[dict[str, Any], WithJsonSchema({"type": "object", "x-kubernetes-preserve-unknown-fields": True})]
+Opaque = Annotated[
+    dict[str, Any], Content.TEXT, WithJsonSchema({"type": "object", "x-kubernetes-preserve-unknown-fields": True})
+]
 """Type of unsupported fields, which are rejected regardless of their content."""
 
 
@@ -38,7 +42,7 @@ class LocalReference(Model):
 class KeySelector(LocalReference):
     """A key of a Secret or ConfigMap in the same namespace."""
 
-    key: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
     """Key in its data."""
 
 

@@ -12,6 +12,7 @@ from freehold.api.common import Reference, ResourceRef
 from freehold.api.markers import immutable, unsupported
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule, with_cel_rules
+from freehold.api.text import Content, Names
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import ClaimedIdentity
 from freehold.custom_kind import AccountReference, CustomKind
@@ -30,7 +31,8 @@ from freehold.postgres.api.common import (
     LocalReference,
     ObjectReference,
     PhasedStatus,
-    Text,
+    ShortString,
+    ShortText,
     list_map_keys,
 )
 
@@ -161,7 +163,7 @@ class DatabaseDefinition(Model):
         )
     )
 
-    name: Annotated[str, StringConstraints(pattern="^[a-z][a-z0-9]*$", min_length=1, max_length=30)]
+    name: Annotated[str, StringConstraints(pattern="^[a-z][a-z0-9]*$", min_length=1, max_length=30), Content.OWN_NAME]
     """Name of the database. Objects are named after it, too: it has small letters and digits alone."""
     deletion_policy: Literal["Delete", "Retain"] | None = None
     """What becomes of the database and its roles when the resource is deleted, or no longer lists it. By default
@@ -169,38 +171,38 @@ class DatabaseDefinition(Model):
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
     """What to do with a database or role of the same name that isn't ours: take it over, or leave it alone and say
     so. A cluster in another namespace must list it in allowedAdoptions."""
-    admin_role_name: RoleName | None = None
+    admin_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Role that owns the database; by default the database's name with _admin."""
-    rw_role_name: RoleName | None = None
+    rw_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Role for applications, which reads and writes; by default the database's name with _rw."""
     read_only_role: bool = False
     """Whether there is a role that only reads."""
-    ro_role_name: RoleName | None = None
+    ro_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Its name; by default the database's name with _ro."""
-    schemas: Annotated[list[SchemaName], Field(max_length=50)] | None = None
+    schemas: Annotated[list[Annotated[SchemaName, Content.OWN_NAME]], Field(max_length=50)] | None = None
     """Schemas beside public that the roles may use. One that is taken out stays in the database."""
-    extensions: Annotated[list[Extension], Field(max_length=100)] | None = None
+    extensions: Annotated[list[Annotated[Extension, Names("EXTENSION", "use")]], Field(max_length=100)] | None = None
     """Extensions: PostgreSQL's own trusted ones, pg_stat_statements, and the cluster's allowedExtensions.
     One that is taken out is dropped."""
-    template: Text | None = immutable()
+    template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
     """Database that it is made from: one with isTemplate, or another of this resource's; by default template0."""
-    encoding: Text | None = immutable()
+    encoding: ShortText | None = immutable()
     """Encoding of its characters."""
-    locale: Text | None = immutable()
+    locale: ShortText | None = immutable()
     """Locale of its texts."""
-    locale_provider: Text | None = immutable()
+    locale_provider: ShortText | None = immutable()
     """What provides the locale: libc, icu or builtin."""
-    locale_collate: Text | None = immutable()
+    locale_collate: ShortText | None = immutable()
     """Order of its texts (LC_COLLATE)."""
-    locale_c_type: Text | None = immutable()
+    locale_c_type: ShortText | None = immutable()
     """Classes of its characters (LC_CTYPE)."""
-    icu_locale: Text | None = immutable()
+    icu_locale: ShortText | None = immutable()
     """Locale with localeProvider icu."""
-    icu_rules: Text | None = immutable()
+    icu_rules: ShortText | None = immutable()
     """Further rules of order with localeProvider icu."""
-    builtin_locale: Text | None = immutable()
+    builtin_locale: ShortText | None = immutable()
     """Locale with localeProvider builtin."""
-    collation_version: Text | None = immutable()
+    collation_version: ShortText | None = immutable()
     """Version of the order that is written into the database."""
     is_template: bool | None = None
     """Whether everybody who may create databases may copy it."""
@@ -208,7 +210,7 @@ class DatabaseDefinition(Model):
     """Whether anybody may connect. A new database is closed once its privileges are given."""
     connection_limit: int | None = Field(default=None, ge=-1)
     """Most connections at once; -1 for any number."""
-    tablespace: Text | None = None
+    tablespace: Annotated[ShortString, Names("TABLESPACE", "use")] | None = None
     """Tablespace of its tables."""
     password_config: DatabasePasswordConfig | None = immutable()
     """Passwords in place of generated ones."""

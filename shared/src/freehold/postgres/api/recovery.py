@@ -11,6 +11,7 @@ from pydantic import ConfigDict, StringConstraints
 from freehold.api.common import ObjectName
 from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
+from freehold.api.text import Content, Text
 from freehold.postgres.api.common import LocalReference
 
 _MAX_TRANSACTION_ID = 2**32 - 1
@@ -53,7 +54,7 @@ class RecoveryTarget(Model):
     type: Literal["time", "lsn", "xid", "name", "immediate"]
     """What value is: a time (RFC 3339), a position in the log, a transaction's number, a restore point's name, or
     nothing: as soon as the data is consistent."""
-    value: Annotated[str, StringConstraints(max_length=64)] | None = None
+    value: Annotated[Text, StringConstraints(max_length=64)] | None = None
     """Where to stop."""
     exclusive: bool | None = None
     """Whether to stop right before it instead of right after."""
@@ -74,7 +75,11 @@ class RecoveryTarget(Model):
 class ArchivedServer(Model):
     """A cluster's backups in the object storage of the class."""
 
-    server_name: Annotated[str, StringConstraints(pattern="^[A-Za-z0-9][A-Za-z0-9._-]*$", min_length=1, max_length=253)]
+    server_name: Annotated[
+        str,
+        StringConstraints(pattern="^[A-Za-z0-9][A-Za-z0-9._-]*$", min_length=1, max_length=253),
+        Content.KUBERNETES_NAME,
+    ]
     """Name of the cluster that archived, which is that of its folder within this namespace's."""
 
 

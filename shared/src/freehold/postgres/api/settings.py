@@ -8,22 +8,23 @@ from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.api.model import Model
 from freehold.api.resource import Rule, with_cel_rules
+from freehold.api.text import Content, Text
 from freehold.base.quantity import Quantity
 from freehold.postgres.api import versions
 from freehold.postgres.api.common import LocalReference, StringMap, positive_quantity_rule
 
-ResourceQuantities = Annotated[dict[str, Quantity], Field(max_length=50)]
+ResourceQuantities = Annotated[dict[str, Quantity], Field(max_length=50), Content.TEXT]
 
-Version = Annotated[str, StringConstraints(pattern=r"^[0-9]+(\.[0-9]+)?$", max_length=8)]
+Version = Annotated[Text, StringConstraints(pattern=r"^[0-9]+(\.[0-9]+)?$", max_length=8)]
 """A major version, optionally with a minor version."""
 
 
 class ResourceClaim(Model):
     """A claim for a device."""
 
-    name: Annotated[str, StringConstraints(min_length=1, max_length=63)]
+    name: Annotated[str, StringConstraints(min_length=1, max_length=63), Content.KUBERNETES_NAME]
     """Name of the claim."""
-    request: Annotated[str, StringConstraints(max_length=63)] | None = None
+    request: Annotated[Text, StringConstraints(max_length=63)] | None = None
     """Which of its requests; by default all."""
 
 
@@ -54,7 +55,7 @@ class BackupSchedule(Model):
 
     enabled: bool | None = None
     """Whether any are taken. By default not."""
-    schedule: Annotated[str, StringConstraints(pattern=r"^(\S+\s+){4}\S+$", max_length=128)] | None = None
+    schedule: Annotated[Text, StringConstraints(pattern=r"^(\S+\s+){4}\S+$", max_length=128)] | None = None
     """When, as a cron expression of five fields, in UTC: `0 2 * * *` is every night at two."""
 
 
@@ -74,14 +75,14 @@ class ClusterSettings(Model):
 
     instances: int | None = Field(default=None, ge=1, le=10)
     """Number of servers: one primary, the others its standbys."""
-    storage: Quantity | None = None
+    storage: Annotated[Quantity, Content.TEXT] | None = None
     """Size of each server's volume. It can only grow."""
-    wal_storage: Quantity | None = None
+    wal_storage: Annotated[Quantity, Content.TEXT] | None = None
     """Size of a volume of its own for the write-ahead log of each server. It can be added later, can only grow, and
     can't be removed."""
     postgres_version: Version | None = None
     """Version of PostgreSQL: `17` for its latest minor release, or `17.6`."""
-    postgres_image: Annotated[str, StringConstraints(min_length=1, max_length=512)] | None = None
+    postgres_image: Annotated[Text, StringConstraints(min_length=1, max_length=512)] | None = None
     """Image in place of CloudNativePG's own for that version. It has a tag, whose major version is that one."""
     image_pull_secrets: Annotated[list[LocalReference], Field(max_length=50)] | None = None
     """Secrets that images are pulled with, in the cluster's namespace."""
@@ -90,7 +91,7 @@ class ClusterSettings(Model):
     postgresql_config: StringMap | None = None
     """Parameters of PostgreSQL (postgresql.conf). CloudNativePG sets some itself; those are refused."""
     pg_hba: (
-        Annotated[list[Annotated[str, StringConstraints(min_length=1, max_length=4096)]], Field(max_length=200)] | None
+        Annotated[list[Annotated[Text, StringConstraints(min_length=1, max_length=4096)]], Field(max_length=200)] | None
     ) = Field(default=None, alias="pgHBA")
     """Lines of pg_hba.conf: who may connect from where, and how they prove who they are. They come before
     CloudNativePG's own last line."""
@@ -130,7 +131,7 @@ def settings_model_config(*rules: Rule) -> ConfigDict:
     return ConfigDict(json_schema_extra=with_cel_rules(*SETTINGS_RULES, *rules))
 
 
-LabelKey = Annotated[str, StringConstraints(min_length=1, max_length=317)]
+LabelKey = Annotated[Text, StringConstraints(min_length=1, max_length=317)]
 LabelKeys = Annotated[list[LabelKey], Field(max_length=100)]
 
 
@@ -141,7 +142,7 @@ class Toleration(Model):
     """Key of the taint; without one, all keys, with operator Exists."""
     operator: Literal["Exists", "Equal"] | None = None
     """Whether the taint's value counts. By default it does."""
-    value: Annotated[str, StringConstraints(max_length=63)] | None = None
+    value: Annotated[Text, StringConstraints(max_length=63)] | None = None
     """The taint's value."""
     effect: Literal["NoSchedule", "PreferNoSchedule", "NoExecute"] | None = None
     """Effect of the taint; by default any."""
@@ -156,7 +157,7 @@ class NodeRequirement(Model):
     """The label or field."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"]
     """How its value is compared."""
-    values: Annotated[list[Annotated[str, StringConstraints(max_length=253)]], Field(max_length=100)] | None = None
+    values: Annotated[list[Annotated[Text, StringConstraints(max_length=253)]], Field(max_length=100)] | None = None
     """What it is compared with."""
 
 
@@ -223,7 +224,7 @@ class PodRequirement(Model):
     """The label."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
     """How its value is compared."""
-    values: Annotated[list[Annotated[str, StringConstraints(max_length=63)]], Field(max_length=100)] | None = None
+    values: Annotated[list[Annotated[Text, StringConstraints(max_length=63)]], Field(max_length=100)] | None = None
     """What it is compared with."""
 
 

@@ -19,7 +19,9 @@ from pydantic import Field
 
 from freehold.api.model import Model
 from freehold.api.resource import Rule
+from freehold.api.text import Names, NamesByKey
 from freehold.base import sql
+from freehold.base.identifiers import split
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Number
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Unknown, object_level_parameter
@@ -177,6 +179,16 @@ SESSION_PARAMETERS: Mapping[str, Codec] = {
     **dict.fromkeys(_STRING_PARAMETERS, STRING),
 }
 """Codecs of the session parameters. Source: "Parameters" in the Snowflake documentation."""
+
+
+PARAMETER_NAMES = NamesByKey(
+    {
+        # $current and $public stand for schemas of the session's database.
+        "SEARCH_PATH": Names("SCHEMA", "use", lambda text: () if text.startswith("$") else split(text), listed=True),
+        "SIMULATED_DATA_SHARING_CONSUMER": Names("ACCOUNT", "use", split),
+    }
+)
+"""Declaration of a map of session parameters, some of which name objects."""
 
 
 def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ") -> Any:

@@ -12,12 +12,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any, TypedDict, Unpack
+from typing import Annotated, Any, TypedDict, Unpack
 
 from pydantic import BaseModel, Field
 
+from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_in_database
+from freehold.base.identifiers import split, split_in_database
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, column, option, parameter_value
@@ -271,6 +272,10 @@ def secure(alter: AlterBuilder = alter_secure) -> Any:
         codec=Boolean(),
         position=ClausePosition.BEFORE_TYPE,
     )
+
+
+TagValues = dict[Annotated[str, Names("TAG", "use", split)], Text]
+"""Type of the `tags` field."""
 
 
 def tags() -> Any:

@@ -127,7 +127,7 @@ def names_to_warn_about(model: Model, kind: str) -> Iterator[tuple[str, ...]]:
     """Yield the name parts of the objects of a kind that the model names directly in `warn_on_drop` fields."""
     yield from (split(name) for each in _warning_attributes(type(model), kind) if (name := getattr(model, each)))
     for _, field, value, _ in _iter_nested_fields("", model):
-        for _, item in _iter_items(field, value):
+        for _, item in iter_items(field, value):
             if isinstance(item, Model):
                 yield from names_to_warn_about(item, kind)
 
@@ -148,7 +148,7 @@ def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: st
     updates: dict[str, Any] = {}
     for attribute, field, value, prop in _iter_nested_fields(path, model):
         if prop and prop.resolves_to and (target := prop.reference):
-            paths = [item_path for item_path, _ in _iter_items(field, value)]
+            paths = [item_path for item_path, _ in iter_items(field, value)]
             if names.keys() >= set(paths):
                 resolved = [
                     qualified(names[item_path]) if target.qualified else names[item_path][-1] for item_path in paths
@@ -160,7 +160,7 @@ def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: st
         elif isinstance(value, Model):
             updates[attribute] = with_resolved_names(value, names, f"{field}.")
         elif isinstance(value, list):
-            items = _iter_items(field, value)
+            items = iter_items(field, value)
             updates[attribute] = [
                 with_resolved_names(each, names, f"{item_path}.") if isinstance(each, Model) else each
                 for item_path, each in items
@@ -217,7 +217,7 @@ def _iter_secret_references(model: Model) -> Iterator[SecretKeyReference]:
 
 def _iter_references(path: str, model: Model, namespace: str) -> Iterator[ResourceRef]:
     for _, field, value, prop in _iter_nested_fields(path, model):
-        for item_path, item in _iter_items(field, value):
+        for item_path, item in iter_items(field, value):
             if isinstance(item, ReferenceWithKind):
                 yield ResourceRef(item.kind, item.namespace or namespace, item.name, item_path)
             elif isinstance(item, Reference):
@@ -228,7 +228,7 @@ def _iter_references(path: str, model: Model, namespace: str) -> Iterator[Resour
                 yield from _iter_references(f"{item_path}.", item, namespace)
 
 
-def _iter_items(field: str, value: Any) -> Iterator[tuple[str, Any]]:
+def iter_items(field: str, value: Any) -> Iterator[tuple[str, Any]]:
     """Yield (path, value) for the field, or for each item if it is a list."""
     if not isinstance(value, list):
         yield field, value

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from freehold.api.common import _ATOMIC_MAP, Name, ProviderReference, Reference, Status
+from freehold.api.common import _ATOMIC_MAP, Name, OwnName, ProviderReference, Reference, Status
 from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one
+from freehold.api.text import Names
 from freehold.snowflake.model.fields import immutable, object_name, ref
 
 
@@ -31,7 +32,7 @@ class SnowflakeSpec(Model):
 
     provider_ref: ProviderReference = ProviderReference()
     """The account and credentials to work with."""
-    use_role: Name | None = immutable()
+    use_role: Annotated[Name, Names("ROLE", "use")] | None = immutable()
     """Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's role."""
     deletion_policy: Literal["Delete", "Orphan"] | None = None
     """What happens to the object when the resource is deleted. By default Delete, but an adopted object that holds
@@ -68,18 +69,25 @@ class SnowflakeStatus(Status):
     """Value of the annotation freehold.dev/reconcile-now that was answered last."""
 
 
+def own_schema(spec: Any) -> tuple[str | None, ...]:
+    """Return the database and schema of an `InSchemaSpec`, for `Names.within`."""
+    return spec.database_name, spec.schema_name
+
+
 class InSchemaSpec(SnowflakeSpec):
     """Base spec of a schema object."""
 
-    database_name: Name | None = immutable()
+    database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = immutable()
     """The database's stored name. A single part: dots and quotes belong to the name."""
     database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
     """The Database that holds the object, in place of its name."""
-    schema_name: Name | None = immutable()
+    schema_name: Annotated[Name, Names("SCHEMA", "createIn", within=lambda spec: (spec.database_name,))] | None = (
+        immutable()
+    )
     """The schema's stored name."""
     schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True)
     """The Schema that holds the object, in place of its name."""
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The object's name as it is stored: case kept, never folded."""
 
 

@@ -11,6 +11,7 @@ from pydantic import Field, StringConstraints
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Rule
+from freehold.api.text import Text
 from freehold.snowflake.model.fields import unsupported
 
 AuthenticationType = Literal[
@@ -24,23 +25,23 @@ class Credentials(Model):
 
     secret_ref: SecretKeyReference
     """The private key (PEM, DER, or base64 of either), the password, or the token."""
-    passphrase_key: Annotated[str, StringConstraints(min_length=1, max_length=253)] | None = None
+    passphrase_key: Annotated[Text, StringConstraints(min_length=1, max_length=253)] | None = None
     """Key of the same Secret that holds the passphrase of an encrypted private key."""
 
 
 class OAuth(Model):
     """OAuth client credentials."""
 
-    client_id: Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+    client_id: Annotated[Text, StringConstraints(min_length=1, max_length=1024)]
     """Client id."""
     client_secret_ref: SecretKeyReference
     """Client secret."""
-    token_request_url: Annotated[str, StringConstraints(pattern="^https://", max_length=2048)] = Field(
+    token_request_url: Annotated[Text, StringConstraints(pattern="^https://", max_length=2048)] = Field(
         alias="tokenRequestURL"
     )
     """Where tokens are asked for, one for each log-in; redirects aren't followed. The installation's allowedHosts must
     admit its host."""
-    scope: Annotated[str, StringConstraints(min_length=1, max_length=4096)] | None = None
+    scope: Annotated[Text, StringConstraints(min_length=1, max_length=4096)] | None = None
     """Scope to ask for; by default session:role:<ROLE> for the role of the session, and none where that isn't set."""
 
 
@@ -49,18 +50,18 @@ class WorkloadIdentity(Model):
 
     provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
     """Who issues the token."""
-    token_file_path: str | None = unsupported("where the token is, the chart says alone: remove the field")
+    token_file_path: Text | None = unsupported("where the token is, the chart says alone: remove the field")
     """File of the token."""
-    audience: str | None = unsupported("the chart's workloadIdentity.audience says it: remove the field")
+    audience: Text | None = unsupported("the chart's workloadIdentity.audience says it: remove the field")
     """Audience of the token."""
-    entra_resource: str | None = unsupported("it goes with provider Azure: remove the field")
+    entra_resource: Text | None = unsupported("it goes with provider Azure: remove the field")
     """Azure: resource id of the token."""
 
 
 class Proxy(Model):
     """An HTTP proxy."""
 
-    host: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    host: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
     """Its host. The installation's allowedHosts must admit it."""
     port: int = Field(ge=1, le=65535)
     """Its port."""
@@ -68,7 +69,7 @@ class Proxy(Model):
     """How it is spoken to."""
     credentials_ref: SecretKeyReference | None = None
     """User and password for it, as USER:PASSWORD."""
-    no_proxy: Annotated[str, StringConstraints(min_length=1, max_length=4096)] | None = None
+    no_proxy: Annotated[Text, StringConstraints(min_length=1, max_length=4096)] | None = None
     """Hosts and domains that are reached directly, separated by commas."""
 
 

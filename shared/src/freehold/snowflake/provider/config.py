@@ -22,6 +22,8 @@ from freehold.api.resource import (
     Rule,
     duration_within,
 )
+from freehold.api.text import Names, Text
+from freehold.snowflake.model.composite_fields import PARAMETER_NAMES
 from freehold.snowflake.model.fields import immutable
 from freehold.snowflake.provider import authentication
 from freehold.snowflake.provider.authentication import (
@@ -33,8 +35,8 @@ from freehold.snowflake.provider.authentication import (
     WorkloadIdentity,
 )
 
-Allowlist = Annotated[list[Annotated[str, StringConstraints(min_length=1, max_length=513)]], Field(max_length=1000)]
-Duration = Annotated[str, StringConstraints(pattern=r"^[0-9]+(s|m|h)$", max_length=7)]
+Allowlist = Annotated[list[Annotated[Text, StringConstraints(min_length=1, max_length=513)]], Field(max_length=1000)]
+Duration = Annotated[Text, StringConstraints(pattern=r"^[0-9]+(s|m|h)$", max_length=7)]
 
 _SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600}
 
@@ -80,18 +82,18 @@ class DeletionSettings(Model):
 class LabelSelectorRequirement(Model):
     """One requirement on a label."""
 
-    key: str
+    key: Text
     """Label."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
     """How the label's value is compared."""
-    values: list[str] | None = None
+    values: list[Text] | None = None
     """Values for In and NotIn."""
 
 
 class LabelSelector(Model):
     """A Kubernetes label selector."""
 
-    match_labels: dict[str, str] | None = None
+    match_labels: dict[Text, Text] | None = None
     """Exact values."""
     match_expressions: list[LabelSelectorRequirement] | None = None
     """Requirements that must all hold."""
@@ -100,29 +102,29 @@ class LabelSelector(Model):
 class ProviderConfigSpec(Model):
     """A Snowflake account, the credentials for it, and which namespaces, databases, schemas and roles may be used."""
 
-    account: Annotated[str, StringConstraints(min_length=1, max_length=255)] | None = immutable()
+    account: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
     """The account as ORGANIZATION-ACCOUNT, or a legacy locator."""
-    organization_name: Annotated[str, StringConstraints(min_length=1, max_length=255)] | None = immutable()
+    organization_name: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
     """The organization, together with accountName in place of account."""
-    account_name: Annotated[str, StringConstraints(min_length=1, max_length=255)] | None = immutable()
+    account_name: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
     """The account's name within the organization."""
-    region: Annotated[str, StringConstraints(min_length=1, max_length=255)] | None = None
+    region: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = None
     """Region and cloud of a legacy locator, for example eu-central-1 or west-europe.azure."""
-    host: Annotated[str, StringConstraints(min_length=1, max_length=253)] | None = None
+    host: Annotated[Text, StringConstraints(min_length=1, max_length=253)] | None = None
     """Host to connect to, for private links. The installation's allowedHosts must admit it."""
     port: int | None = Field(default=None, ge=1, le=65535)
     """Port to connect to; 443 by default."""
     protocol: Literal["https"] = "https"
     """Snowflake is spoken to over TLS alone."""
     ca_bundle: (
-        Annotated[str, StringConstraints(pattern="^\\s*-----BEGIN CERTIFICATE-----", max_length=65536)] | None
+        Annotated[Text, StringConstraints(pattern="^\\s*-----BEGIN CERTIFICATE-----", max_length=65536)] | None
     ) = None
     """Certificates in PEM form to trust instead of the public ones."""
-    user: Annotated[str, StringConstraints(min_length=1, max_length=255)] | None = immutable()
+    user: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
     """Login name of the user. With OAuth it may be left out; with WorkloadIdentity the token says it."""
-    role: Name | None = None
+    role: Annotated[Name, Names("ROLE", "use")] | None = None
     """Role of the session; owns what is created. By default the user's default role."""
-    warehouse: Name | None = None
+    warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = None
     """Warehouse for the few queries that need one."""
     authentication_type: AuthenticationType
     """How to log in."""
@@ -163,10 +165,11 @@ class ProviderConfigSpec(Model):
     request_timeout_seconds: int | None = Field(default=None, ge=1, le=3600)
     """Time limit of a statement, after which Snowflake ends it. Only less than the installation's, 60 by default, makes
     a difference."""
-    query_tag: Annotated[str, StringConstraints(pattern=r'^[^"\\\x00-\x1f]*$', max_length=1000)] | None = None
+    query_tag: Annotated[Text, StringConstraints(pattern=r'^[^"\\\x00-\x1f]*$', max_length=1000)] | None = None
     """Text added to the query tag of every statement."""
     session_parameters: (
-        Annotated[dict[str, Annotated[str, StringConstraints(max_length=1000)]], Field(max_length=50)] | None
+        Annotated[dict[str, Annotated[str, StringConstraints(max_length=1000)]], Field(max_length=50), PARAMETER_NAMES]
+        | None
     ) = None
     """Further parameters of the session, in capital letters. Those that Freehold itself sets or relies on are
     refused."""

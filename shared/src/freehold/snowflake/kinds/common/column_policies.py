@@ -5,13 +5,15 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, Protocol
+from operator import attrgetter
+from typing import Annotated, Any, ClassVar, Protocol
 
 from pydantic import ConfigDict, Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import PartName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import qualified, split, split_in_schema
 from freehold.base.sql import Sql
@@ -55,21 +57,39 @@ _POLICY_OR_REF = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("policy
 class PolicyUse(Model):
     """A policy attached to an object or column."""
 
-    policy: str = _policy_name()
+    SQL_TYPE: ClassVar[str]
+
+    policy: Annotated[str, Names(attrgetter("SQL_TYPE"), "use", split)] = _policy_name()
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+
+
+class JoinPolicyUse(PolicyUse):
+    """An attached join policy."""
+
+    SQL_TYPE = "JOIN POLICY"
+
+
+class ProjectionPolicyUse(PolicyUse):
+    """An attached projection policy."""
+
+    SQL_TYPE = "PROJECTION POLICY"
 
 
 class AggregationPolicyUse(PolicyUse):
     """An attached aggregation policy."""
 
-    entity_key: list[Name] | None = Field(default=None, min_length=1, max_length=100)
+    SQL_TYPE = "AGGREGATION POLICY"
+
+    entity_key: list[PartName] | None = Field(default=None, min_length=1, max_length=100)
     """Columns that tell one entity from another."""
 
 
 class StorageLifecyclePolicyUse(PolicyUse):
     """An attached storage lifecycle policy."""
 
-    columns: list[Name] = Field(min_length=1, max_length=100)
+    SQL_TYPE = "STORAGE LIFECYCLE POLICY"
+
+    columns: list[PartName] = Field(min_length=1, max_length=100)
     """Columns that it is given, in the order of its arguments."""
 
 
@@ -78,11 +98,11 @@ class RowAccessPolicyUse(Model):
 
     model_config = _POLICY_OR_REF
 
-    policy: str | None = _policy_name(default=None)
+    policy: Annotated[str, Names("ROW ACCESS POLICY", "use", split)] | None = _policy_name(default=None)
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
     policy_ref: Reference | None = ref("RowAccessPolicy", resolves_to="policy", qualified=True)
     """The RowAccessPolicy, in place of its name."""
-    columns: list[Name] = Field(min_length=1, max_length=100)
+    columns: list[PartName] = Field(min_length=1, max_length=100)
     """Columns that it is given, in the order of its arguments."""
 
 
@@ -91,11 +111,11 @@ class MaskingPolicyUse(Model):
 
     model_config = _POLICY_OR_REF
 
-    policy: str | None = _policy_name(default=None)
+    policy: Annotated[str, Names("MASKING POLICY", "use", split)] | None = _policy_name(default=None)
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy", qualified=True)
     """The MaskingPolicy, in place of its name."""
-    using: list[Name] | None = Field(default=None, min_length=1, max_length=100)
+    using: list[PartName] | None = Field(default=None, min_length=1, max_length=100)
     """Columns that it is given, the masked one first. By default the masked one alone."""
 
 
@@ -293,6 +313,8 @@ class PolicyType(PolicyCodec):
 
 
 ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True)
-STORAGE_LIFECYCLE = PolicyType("STORAGE LIFECYCLE POLICY", "columns", "ON")
-AGGREGATION = PolicyType("AGGREGATION POLICY", "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True)
-JOIN = PolicyType("JOIN POLICY", uses_set=True)
+STORAGE_LIFECYCLE = PolicyType(StorageLifecyclePolicyUse.SQL_TYPE, "columns", "ON")
+AGGREGATION = PolicyType(
+    AggregationPolicyUse.SQL_TYPE, "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True
+)
+JOIN = PolicyType(JoinPolicyUse.SQL_TYPE, uses_set=True)

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from functools import partial
+from operator import attrgetter
 from typing import Annotated
 
 from pydantic import ConfigDict, Field, StringConstraints
 
-from freehold.api.common import Name, OneOf, Reference, ReferenceWithKind
+from freehold.api.common import Name, Reference, ReferenceWithKind
 from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
-from freehold.base.identifiers import split_in_database
+from freehold.api.text import Names, OneOf, Text
+from freehold.base.identifiers import split, split_in_database, split_signature
 from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.kinds.common.role_assignments import grant_option
 from freehold.snowflake.model.fields import checked, ref
@@ -33,7 +35,7 @@ FuturePlural = Annotated[str, OneOf(plurals(each for each in _IN_SCHEMAS if each
 BulkPlural = Annotated[str, OneOf(plurals(each for each in _IN_SCHEMAS if each.supports_all))]
 """Plural object types that support grants on all objects."""
 
-Privilege = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=r"^[A-Z][A-Z0-9 ._]*$")]
+Privilege = Annotated[Text, StringConstraints(min_length=1, max_length=255, pattern=r"^[A-Z][A-Z0-9 ._]*$")]
 
 
 class AccountObjectReference(ReferenceWithKind):
@@ -56,7 +58,7 @@ class OnAccountObject(Model):
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("objectName", "objectRef")))
     object_type: AccountObjectType
     """What it is."""
-    object_name: Name | None = None
+    object_name: Annotated[Name, Names(attrgetter("object_type"), "grantOn")] | None = None
     """Its stored name."""
     object_ref: AccountObjectReference | None = None
     """The resource that declares it, in place of its name."""
@@ -77,16 +79,18 @@ class OnSchema(Model):
             )
         )
     )
-    schema_name: str | None = checked(split_in_database, default=None, min_length=1, max_length=1024)
+    schema_name: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = checked(
+        split_in_database, default=None, min_length=1, max_length=1024
+    )
     """The schema, as DATABASE.SCHEMA; names in double quotes keep their case."""
     schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True, qualified=True)
     """The Schema, in place of its name."""
-    all_schemas_in_database: Name | None = None
+    all_schemas_in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
     """Stored name of the database all of whose schemas are meant: each is granted on by itself, a new one at the next
     resync."""
     all_schemas_in_database_ref: Reference | None = ref("Database", resolves_to="all_schemas_in_database", parent=True)
     """That Database, in place of its name."""
-    future_schemas_in_database: Name | None = None
+    future_schemas_in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
     """Stored name of the database whose schemas to come are meant."""
     future_schemas_in_database_ref: Reference | None = ref(
         "Database", resolves_to="future_schemas_in_database", parent=True
@@ -102,11 +106,13 @@ class AllObjects(Model):
     )
     object_type_plural: BulkPlural
     """What they are."""
-    in_database: Name | None = None
+    in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
     """Stored name of the database."""
     in_database_ref: Reference | None = ref("Database", resolves_to="in_database", parent=True)
     """The Database, in place of its name."""
-    in_schema: str | None = checked(split_in_database, default=None, min_length=1, max_length=1024)
+    in_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = checked(
+        split_in_database, default=None, min_length=1, max_length=1024
+    )
     """The schema, as DATABASE.SCHEMA; names in double quotes keep their case."""
     in_schema_ref: Reference | None = ref("Schema", resolves_to="in_schema", parent=True, qualified=True)
     """The Schema, in place of its name."""
@@ -143,7 +149,9 @@ class OnSchemaObject(Model):
     )
     object_type: SchemaObjectType | None = None
     """What it is."""
-    object_name: str | None = Field(default=None, min_length=1, max_length=4096)
+    object_name: Annotated[str, Names(attrgetter("object_type"), "grantOn", split_signature)] | None = Field(
+        default=None, min_length=1, max_length=4096
+    )
     """The object, as DATABASE.SCHEMA.NAME, with argument types for a function or procedure: DB.S.F(NUMBER, VARCHAR).
     Names in double quotes keep their case."""
     object_ref: SchemaObjectReference | None = None

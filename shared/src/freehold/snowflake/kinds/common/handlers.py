@@ -11,6 +11,7 @@ import orjson
 from pydantic import Field
 
 from freehold.api.model import Model
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified, split, split_in_schema, split_name_list, unquote
 from freehold.base.sql import Sql
@@ -19,8 +20,10 @@ from freehold.snowflake.model.fields import checked, clause, custom, prop
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, owner_only_property
 from freehold.snowflake.model.property import Change, Target
 
-Package = Annotated[str, Field(min_length=1, max_length=256, pattern=r"^[^\s'\"]+$")]
-Import = Annotated[str, Field(min_length=2, max_length=2048)]
+Package = Annotated[Text, Field(min_length=1, max_length=256, pattern=r"^[^\s'\"]+$")]
+Import = Annotated[
+    str, Field(min_length=2, max_length=2048), Names("STAGE", "use", lambda text: parse_staged_file(text)[0])
+]
 
 _REQUIREMENT = re.compile(r"([A-Za-z0-9._-]+)(.*)")
 _PART = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
@@ -130,9 +133,9 @@ class IntegrationsCodec(Codec):
 class SecretUse(Model):
     """A secret that the source may read."""
 
-    variable_name: Annotated[str, Field(min_length=1, max_length=256)]
+    variable_name: Annotated[Text, Field(min_length=1, max_length=256)]
     """Name by which the source asks for it."""
-    secret_name: str = checked(split_in_schema, min_length=1, max_length=1024)
+    secret_name: Annotated[str, Names("SECRET", "use", split)] = checked(split_in_schema, min_length=1, max_length=1024)
     """The secret, by its fully-qualified name."""
 
 

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Literal
+from typing import Annotated, Literal
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Rule, at_most_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize
@@ -27,15 +28,17 @@ class ContainerSpec(SnowflakeSpec):
     """Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient objects."""
     max_data_extension_time_in_days: int | None = parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90)
     """Days by which retention may be extended so that streams don't become stale."""
-    external_volume: Name | None = parameter("EXTERNAL_VOLUME", codec=Identifier())
+    external_volume: Annotated[Name, Names("EXTERNAL VOLUME", "use")] | None = parameter(
+        "EXTERNAL_VOLUME", codec=Identifier()
+    )
     """Default external volume of Iceberg tables."""
     external_volume_ref: Reference | None = ref("ExternalVolume", resolves_to="external_volume")
     """ExternalVolume to use as default, in place of its name."""
-    catalog: Name | None = parameter("CATALOG", codec=Identifier())
+    catalog: Annotated[Name, Names("INTEGRATION", "use")] | None = parameter("CATALOG", codec=Identifier())
     """Default catalog integration of Iceberg tables; the built-in one is SNOWFLAKE."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
     """Whether invalid UTF-8 in Iceberg tables of an external catalog is replaced instead of refused."""
-    default_ddl_collation: str | None = parameter(
+    default_ddl_collation: Text | None = parameter(
         "DEFAULT_DDL_COLLATION",
         codec=Collation(),
         check=datatypes.check_collation,
@@ -43,11 +46,11 @@ class ContainerSpec(SnowflakeSpec):
         max_length=256,
     )
     """Collation of new columns. An empty text pins "no collation" against an inherited one."""
-    default_notebook_compute_pool_cpu: Name | None = parameter(
+    default_notebook_compute_pool_cpu: Annotated[Name, Names("COMPUTE POOL", "use")] | None = parameter(
         "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolCPU"
     )
     """Compute pool of CPU notebooks."""
-    default_notebook_compute_pool_gpu: Name | None = parameter(
+    default_notebook_compute_pool_gpu: Annotated[Name, Names("COMPUTE POOL", "use")] | None = parameter(
         "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolGPU"
     )
     """Compute pool of GPU notebooks."""

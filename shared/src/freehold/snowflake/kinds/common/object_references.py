@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Generator, Iterator, Mapping
 
-from freehold.api.common import OneOf, ReferenceWithKind, ResourceRef
+from freehold.api.common import ReferenceWithKind, ResourceRef
 from freehold.api.resource import Rule, at_most_one
+from freehold.api.text import OneOf
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings

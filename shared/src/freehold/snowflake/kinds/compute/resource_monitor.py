@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, OwnName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
@@ -139,7 +140,7 @@ def _check_no_comma(name: str) -> None:
 class ResourceMonitorSpec(SnowflakeSpec):
     """A limit of the credits that warehouses or the account use, and what is done when it is reached."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The monitor's name as it is stored: case kept, never folded."""
     credit_quota: int | None = prop("CREDIT_QUOTA", show="credit_quota", codec=_CreditsCodec(), reset=TO_NULL, ge=1)
     """Credits of an interval. Without it there is no limit."""
@@ -148,7 +149,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
     )
     """How often the used credits go back to 0, which is at 00:00 UTC; by itself at the start of each month. Removed,
     the live schedule stays."""
-    start_timestamp: str | None = prop(
+    start_timestamp: Text | None = prop(
         "START_TIMESTAMP",
         show="start_time",
         codec=_TimestampCodec(),
@@ -160,7 +161,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
     )
     """When the first interval begins: YYYY-MM-DD HH:MI in UTC, a time to come, or IMMEDIATELY. It is sent when it or
     frequency changes, and then the used credits may go back to 0."""
-    end_timestamp: str | None = prop(
+    end_timestamp: Text | None = prop(
         "END_TIMESTAMP",
         show="end_time",
         codec=_TimestampCodec(),
@@ -170,7 +171,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
         max_length=16,
     )
     """When the warehouses are suspended, whatever they have used: YYYY-MM-DD HH:MI in UTC."""
-    notify_users: list[Name] | None = prop(
+    notify_users: list[Annotated[Name, Names("USER", "use")]] | None = prop(
         "NOTIFY_USERS",
         show="notify_users",
         codec=_UsersCodec(),

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Any
+from typing import Annotated, Any
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
@@ -114,10 +115,13 @@ _described_prop = partial(prop, details=(_DETAIL,))
 """Declare a property that only DESCRIBE returns."""
 
 
+_StageDirectory = Annotated[str, Names("STAGE", "use", lambda text: _parse_directory(text)[0])]
+
+
 class StreamlitSpec(InSchemaSpec):
     """An app in Python that people open in Snowsight."""
 
-    from_: str | None = custom(
+    from_: _StageDirectory | None = custom(
         alter=_add_live_version,
         observe=_observe_source,
         source="describe.live_version_location_uri",
@@ -136,7 +140,7 @@ class StreamlitSpec(InSchemaSpec):
     change nothing. Freehold adds the live version, without which only the app's owner can open it."""
     stage_ref: Reference | None = ref("InternalStage", resolves_to="from_", qualified=True)
     """InternalStage with the files at its root, in place of from."""
-    root_location: str | None = _described_prop(
+    root_location: _StageDirectory | None = _described_prop(
         "ROOT_LOCATION",
         observe=_observe_root_location,
         codec=_DirectoryCodec(),
@@ -147,7 +151,7 @@ class StreamlitSpec(InSchemaSpec):
         max_length=2048,
     )
     """Directory that the app reads its files from, which is Snowflake's legacy way."""
-    main_file: str | None = _described_prop(
+    main_file: Text | None = _described_prop(
         "MAIN_FILE",
         observe=_describe_column("main_file"),
         reset=set_to("streamlit_app.py"),
@@ -155,13 +159,13 @@ class StreamlitSpec(InSchemaSpec):
         max_length=1024,
     )
     """File that the app begins with. By default streamlit_app.py."""
-    warehouse_name: Name | None = prop(
+    warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_check_uppercase
     )
     """Warehouse that it runs on. Without one the app can be made, and doesn't run. Only names in capitals work."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """The Warehouse, in place of its name."""
-    runtime_name: str | None = _described_prop(
+    runtime_name: Text | None = _described_prop(
         "RUNTIME_NAME",
         observe=_describe_column("runtime_name"),
         codec=Choice(spellings={"SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11": _WAREHOUSE_RUNTIME}),
@@ -171,13 +175,13 @@ class StreamlitSpec(InSchemaSpec):
     )
     """What it runs in: SYSTEM$WAREHOUSE_RUNTIME, as by default, or a container such as
     SYSTEM$ST_CONTAINER_RUNTIME_PY3_11."""
-    compute_pool: Name | None = _described_prop(
+    compute_pool: Annotated[Name, Names("COMPUTE POOL", "use")] | None = _described_prop(
         "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
     )
     """Compute pool that its container runs on."""
     compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
     """The ComputePool, in place of its name."""
-    external_access_integrations: list[Name] | None = _described_prop(
+    external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = _described_prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
         observe=_describe_column("external_access_integrations", empty=""),
         codec=handlers.IntegrationsCodec(),
@@ -204,9 +208,9 @@ class StreamlitSpec(InSchemaSpec):
         max_length=500,
     )
     """Files and directories on stages that it may import, such as @DB.SCHEMA.STAGE/code.zip. Not of a container."""
-    title: str | None = prop("TITLE", show="title", codec=Comment(), max_length=1024)
+    title: Text | None = prop("TITLE", show="title", codec=Comment(), max_length=1024)
     """What people see as its name."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
 
 

@@ -11,15 +11,16 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, not_greater_than, only_when
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split, split_name_list
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, Number
-from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref, tags
+from freehold.snowflake.model.fields import TagValues, comment, custom, object_name, parameter, prop, ref, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
@@ -241,7 +242,7 @@ _RESET_GENERATION = Reset(
 class WarehouseSpec(SnowflakeSpec):
     """A cluster of compute that runs queries."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The warehouse's name as it is stored: case kept, never folded."""
     warehouse_type: Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"] | None = prop(
         "WAREHOUSE_TYPE",
@@ -272,13 +273,13 @@ class WarehouseSpec(SnowflakeSpec):
     """Whether a query starts a suspended warehouse."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
     """Create the warehouse suspended. Acts at creation only."""
-    resource_monitor: Name | None = prop(
+    resource_monitor: Annotated[Name, Names("RESOURCE MONITOR", "use")] | None = prop(
         "RESOURCE_MONITOR", show="resource_monitor", codec=Identifier(absent="null"), separate_statement=True
     )
     """Resource monitor that watches the credits; setting it needs ACCOUNTADMIN."""
     resource_monitor_ref: Reference | None = ref("ResourceMonitor", resolves_to="resource_monitor")
     """ResourceMonitor to assign, in place of its name."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
     enable_query_acceleration: bool | None = prop("ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration")
     """Whether parts of queries may run on shared compute."""
@@ -312,7 +313,7 @@ class WarehouseSpec(SnowflakeSpec):
         "QUERY_THROUGHPUT_MULTIPLIER", show="query_throughput_multiplier", ge=0
     )
     """Throughput of an adaptive warehouse as a multiple, 2 or more. 0 means without limit."""
-    tables: list[Annotated[str, Field(max_length=1024)]] | None = custom(
+    tables: list[Annotated[str, Field(max_length=1024), Names("TABLE", "use", split)]] | None = custom(
         alter=_alter_tables,
         observe=column("tables"),
         source="show.tables",
@@ -321,11 +322,13 @@ class WarehouseSpec(SnowflakeSpec):
         max_length=1000,
     )
     """Fully-qualified names of the tables that an interactive warehouse serves."""
-    fallback_warehouse: Name | None = parameter("FALLBACK_WAREHOUSE", codec=Identifier())
+    fallback_warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = parameter(
+        "FALLBACK_WAREHOUSE", codec=Identifier()
+    )
     """Warehouse that takes the queries which an interactive one can't serve."""
     fallback_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="fallback_warehouse")
     """Warehouse to fall back to, in place of its name."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

@@ -27,6 +27,7 @@ from freehold.api.resource import (
     ResourceType,
     duration_within,
 )
+from freehold.api.text import Text
 from freehold.base.identity import Binding, Identity, Name
 from freehold.custom_kind import CustomKind
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key
@@ -106,7 +107,7 @@ def _sensitive_paths(kind: Kind) -> Iterator[StatusPath]:
 TARGETS: Mapping[str, ResourceType] = {each.kind: each for each in (CONFIG_MAPS, SECRETS)}
 """Resource types that a value can be exported to, by kind."""
 
-SourceKind = Annotated[str, WithJsonSchema({"type": "string", "enum": list(KINDS)})]
+SourceKind = Annotated[Text, WithJsonSchema({"type": "string", "enum": list(KINDS)})]
 
 
 class ExportResource(Model):
@@ -123,7 +124,7 @@ class ExportSource(Model):
 
     resource: ExportResource
     """The resource."""
-    path: Annotated[str, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
+    path: Annotated[Text, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
     """Field of its status, names with dots between them: `.status.showOutput.name`. What is no text is exported as
     JSON; an item of a list can't be named."""
 
@@ -135,7 +136,7 @@ class ExportTarget(Model):
     """ConfigMap or Secret. Sensitive fields go to Secrets alone."""
     name: ObjectName = immutable(required=True)
     """Its name. It is made if there is none, and goes with the last key if it was made so."""
-    key: Annotated[str, StringConstraints(pattern=r"^[-._a-zA-Z0-9]+$")] = immutable(
+    key: Annotated[Text, StringConstraints(pattern=r"^[-._a-zA-Z0-9]+$")] = immutable(
         required=True, min_length=1, max_length=253
     )
     """Key in its data. One that is there already is left alone."""

@@ -27,6 +27,7 @@ from freehold.api.resource import (
     ResourceType,
     Rule,
 )
+from freehold.api.text import Names, SqlText, Text
 from freehold.base.identity import Binding, Identity, Name, digest
 from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
@@ -36,26 +37,32 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.lexer import InvalidBody
 
-SqlText = Annotated[str, StringConstraints(min_length=1, max_length=100_000)]
+Script = Annotated[SqlText, StringConstraints(min_length=1, max_length=100_000)]
 
 
 class Expectation(Model):
     """What a column holds."""
 
-    column: Annotated[str, StringConstraints(min_length=1, max_length=255)]
+    column: Annotated[Text, StringConstraints(min_length=1, max_length=255)]
     """Name of the column, in whatever case."""
-    value: Annotated[str, StringConstraints(max_length=4096)]
+    value: Annotated[Text, StringConstraints(max_length=4096)]
     """Its value as text, in whatever case. Empty stands for NULL, too."""
+
+
+def _context_database(spec: SQLStatementSpec) -> tuple[str, ...]:
+    return (spec.context.database,) if spec.context and spec.context.database else ()
 
 
 class ScriptContext(Model):
     """Session context that resolves unqualified names and selects the warehouse."""
 
-    database: StoredName | None = None
+    database: Annotated[StoredName, Names("DATABASE", "use")] | None = None
     """Database of the session."""
-    schema_: StoredName | None = Field(default=None, alias="schema")
+    schema_: Annotated[StoredName, Names("SCHEMA", "use", within=_context_database)] | None = Field(
+        default=None, alias="schema"
+    )
     """Schema of the session, in that database."""
-    warehouse: StoredName | None = None
+    warehouse: Annotated[StoredName, Names("WAREHOUSE", "use")] | None = None
     """Warehouse of the session; by default the ProviderConfig's."""
 
 
@@ -64,24 +71,24 @@ class SecretParameter(Model):
 
     name: ObjectName
     """Name of the Secret."""
-    key: Annotated[str, StringConstraints(min_length=1, max_length=253)]
+    key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
     """Key in it."""
 
 
 class SQLStatementSpec(SnowflakeSpec):
     """SQL that is run once, with a way to undo it and to see whether its effect is there; for what no kind makes."""
 
-    execute: SqlText
+    execute: Script
     """The statements, run in their order, each once. Another text is refused once they have run, unless the annotation
     freehold.dev/force-new orders to run `revert` and then that."""
-    revert: SqlText | None = None
+    revert: Script | None = None
     """Statements that undo it: run when the resource is deleted, or before another text. Without them nothing is
     undone. They may change at any time."""
-    observe: SqlText | None = None
+    observe: Script | None = None
     """One statement that only reads, and has rows while the effect is there. It decides whether anything is run."""
     observe_expect: Annotated[list[Expectation], Field(max_length=100)] | None = None
     """What one of these rows must hold, all of it; by default any row will do."""
-    update: SqlText | None = None
+    update: Script | None = None
     """Statements that are run when `observe` has rows, but none of them holds what is expected. Without them that is
     only told."""
     idempotent: bool = False

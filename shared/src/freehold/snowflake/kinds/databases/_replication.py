@@ -10,6 +10,7 @@ from typing import Annotated
 
 from pydantic import StringConstraints
 
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
@@ -47,5 +48,13 @@ def is_primary(row: Row) -> bool:
     return str(row.get("is_primary")).lower() == "true"
 
 
-AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
-"""Another account, as ORGANIZATION.ACCOUNT."""
+def _split_account(text: str) -> tuple[str, ...]:
+    return tuple(text.upper().split("."))
+
+
+AccountIdentifier = Annotated[
+    str,
+    StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511),
+    Names("ACCOUNT", "grantTo", _split_account),
+]
+"""An account that gets access to a database or share, as ORGANIZATION.ACCOUNT."""

@@ -6,9 +6,10 @@ from collections.abc import Iterator, Sequence
 
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.model import Model
 from freehold.api.resource import Domain
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
@@ -34,7 +35,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
 )
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name, tags
+from freehold.snowflake.model.fields import TagValues, action, comment, custom, keyword, object_name, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
@@ -124,7 +125,7 @@ def _to_accounts_clause(verb: str, accounts: frozenset[str], suffix: str = "") -
 class DatabaseSpec(ContainerSpec):
     """A database: the outermost container of schemas and their objects."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The database's name as it is stored: case kept, never folded."""
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
@@ -138,9 +139,9 @@ class DatabaseSpec(ContainerSpec):
         details=tuple(query.name for query in REPLICATION_QUERIES),
     )
     """Replication to other accounts of the organization; needs ACCOUNTADMIN."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Annotated
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
@@ -17,7 +19,17 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 )
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean
-from freehold.snowflake.model.fields import comment, custom, immutable, keyword, object_name, parameter, ref, tags
+from freehold.snowflake.model.fields import (
+    TagValues,
+    comment,
+    custom,
+    immutable,
+    keyword,
+    object_name,
+    parameter,
+    ref,
+    tags,
+)
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import option
 from freehold.snowflake.model.property import ClausePosition, Target
@@ -31,11 +43,11 @@ def _alter_managed_access(target: Target, desired: bool | None, _observed: objec
 class SchemaSpec(ContainerSpec):
     """A schema: the container of tables, views, stages, tasks and the other objects of a database."""
 
-    database_name: Name | None = immutable()
+    database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = immutable()
     """The database's stored name. A single part: dots and quotes belong to the name."""
     database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
     """The Database that holds the schema, in place of its name."""
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The schema's name as it is stored: case kept, never folded."""
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
@@ -50,9 +62,9 @@ class SchemaSpec(ContainerSpec):
     """Leave all grants on objects inside to the schema's owner; owners of the objects can't grant any more."""
     pipe_execution_paused: bool | None = parameter("PIPE_EXECUTION_PAUSED")
     """Whether all pipes inside are paused."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

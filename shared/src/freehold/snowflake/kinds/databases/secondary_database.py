@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import operator
+from typing import Annotated
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.resource import Domain
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
@@ -69,11 +71,11 @@ class SecondaryDatabaseSpec(ContainerSpec):
     """A replica of another account's database, which can only be read. It has what the primary had when it was last
     refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from a task."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The database's name as it is stored: case kept, never folded. The primary's own name keeps views in it whole."""
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
-    as_replica_of: str = prop(
+    as_replica_of: Annotated[str, Names("PRIMARY DATABASE", "use", _parse_primary)] = prop(
         "AS REPLICA OF",
         observe=_observe_primary,
         codec=_PrimaryCodec(),
@@ -89,9 +91,9 @@ class SecondaryDatabaseSpec(ContainerSpec):
     )
     """The primary database, as ORGANIZATION.ACCOUNT.DATABASE with parts quoted where they must be. Its account must
     allow this one: ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    refresh: str | None = custom(
+    refresh: Text | None = custom(
         alter=lambda replica, _desired, _observed: (replica.alter(sql.keywords("REFRESH")),),
         reset=KEEP,
         min_length=1,

@@ -7,13 +7,14 @@ from collections.abc import Collection, Iterator, Mapping
 
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.resource import Domain, only_when
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.databases._replication import AccountIdentifier
 from freehold.snowflake.model.capabilities import AlterOptions, DropBlocker, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean, Codec
-from freehold.snowflake.model.fields import comment, items, object_name, prop, tags
+from freehold.snowflake.model.fields import TagValues, comment, items, object_name, prop, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
@@ -84,7 +85,7 @@ def _account_diff(
 class ShareSpec(SnowflakeSpec):
     """A share of this account, by which others read what is granted to it. Its objects are GrantPrivilegesToShares."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The share's name as it is stored: case kept, never folded."""
     secure_objects_only: bool | None = prop(
         "SECURE_OBJECTS_ONLY",
@@ -94,7 +95,7 @@ class ShareSpec(SnowflakeSpec):
         recreate_when=lambda old, new: (old is False) != (new is False),
     )
     """Whether only secure views may be in it, as is the default. It is decided when the share is made."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
     accounts: list[AccountIdentifier] | None = items(
         str,
@@ -111,7 +112,7 @@ class ShareSpec(SnowflakeSpec):
     share_restrictions: bool | None = Field(default=None)
     """Set to false to add accounts of a lower edition to a share of a Business Critical account, which takes the
     privilege OVERRIDE SHARE RESTRICTIONS."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import re
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.resource import Domain, exactly_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, ContainerSpec
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import comment, object_name, prop, tags, unsupported
+from freehold.snowflake.model.fields import TagValues, comment, object_name, prop, tags, unsupported
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Property, spec_fields
@@ -66,9 +67,9 @@ def _from_share_clause(value: str) -> Sql:
 class SharedDatabaseSpec(ContainerSpec):
     """A database that another account offers by a share: it can only be read, and keeps all but its comment."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The database's name as it is stored: case kept, never folded."""
-    from_share: str | None = prop(
+    from_share: Annotated[str, Names("INBOUND SHARE", "use", _parse_share)] | None = prop(
         "FROM SHARE",
         show="origin",
         codec=_ShareCodec(),
@@ -80,7 +81,7 @@ class SharedDatabaseSpec(ContainerSpec):
     )
     """The share, as ORGANIZATION.ACCOUNT.SHARE; the older form LOCATOR.SHARE is understood. A share makes one database
     in an account."""
-    from_listing: str | None = Field(
+    from_listing: Annotated[str, Names("LISTING", "use")] | None = Field(
         default=None,
         json_schema_extra=Property(
             sql="FROM LISTING",
@@ -100,9 +101,9 @@ class SharedDatabaseSpec(ContainerSpec):
     """Has no effect here."""
     metric_level: Literal["ALL", "NONE"] | None = unsupported(_NO_EFFECT_MESSAGE)
     """Has no effect here."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

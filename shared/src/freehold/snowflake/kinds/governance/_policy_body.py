@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, Protocol
 
-from freehold.api.common import Name
+from freehold.api.common import PartName
 from freehold.api.model import Model
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, qualified, quote
 from freehold.base.sql import Sql
@@ -29,9 +30,9 @@ DETAIL = DESCRIBE_QUERY
 class Argument(Model):
     """An argument of a policy."""
 
-    name: Name
+    name: PartName
     """Its name as it is stored. The body names one in lower case, or with blanks, in double quotes."""
-    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
+    type: Text = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
     """Its data type."""
 
 

@@ -7,10 +7,11 @@ from contextlib import suppress
 import orjson
 
 from freehold.api.resource import Domain
+from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
-from freehold.snowflake.model.fields import clause, comment, tags
+from freehold.snowflake.model.fields import TagValues, clause, comment, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change
@@ -39,17 +40,17 @@ class MaskingPolicySpec(InSchemaSpec):
 
     signature: list[Argument] = _policy_body.signature()
     """Its arguments: first the value that it masks, then values of further columns that it decides by."""
-    return_data_type: str | None = _policy_body.returns()
+    return_data_type: Text | None = _policy_body.returns()
     """Type of the masked value. By default that of the first argument, which it must agree with but for its length."""
-    body: str = _policy_body.body("COMMENT", _EXEMPT)
+    body: SqlText = _policy_body.body("COMMENT", _EXEMPT)
     """The expression that is shown in place of the value."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
     exempt_other_policies: bool | None = clause(
         _EXEMPT, change=Change.RECREATE, observe=_observe_exempt, source="show.options", server_default=False
     )
     """Whether row access policies and other masking policies may refer to columns that it masks."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

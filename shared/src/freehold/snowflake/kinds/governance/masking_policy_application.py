@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from typing import Any, Literal
+from operator import attrgetter
+from typing import Annotated, Any, Literal
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import PartName, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema
 from freehold.base.identity import Binding
@@ -62,7 +64,7 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
     """The masking policy of one column, which has one at most. A Table or View whose columns name policies themselves
     is another way to the same: use one of the two for a column."""
 
-    policy_name: str | None = prop(
+    policy_name: Annotated[str, Names("MASKING POLICY", "use", split)] | None = prop(
         _MASKING, show=_POLICY_COLUMN, codec=_PolicyNameCodec(), check=split_in_schema, min_length=1, max_length=1024
     )
     """The policy by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME. Another one takes its place in one
@@ -71,15 +73,17 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
     """The MaskingPolicy, in place of its name."""
     object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = immutable(default="TABLE")
     """What has the column. The policy of a materialized view is given when that is made."""
-    table_name: str | None = qualified_name(split_in_schema)
+    table_name: Annotated[str, Names(attrgetter("object_type"), "attachTo", split)] | None = qualified_name(
+        split_in_schema
+    )
     """The table or view by its fully-qualified name: DATABASE.SCHEMA.NAME."""
     table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
     """The Table, in place of its name."""
     view_ref: Reference | None = ref("View", resolves_to="table_name", parent=True, qualified=True)
     """The View, in place of its name, with objectType VIEW."""
-    column_name: Name = object_name()
+    column_name: PartName = object_name()
     """Stored name of the column."""
-    using_columns: list[Name] | None = prop(
+    using_columns: list[PartName] | None = prop(
         "USING",
         observe=_observe_using,
         codec=_ColumnsCodec(),

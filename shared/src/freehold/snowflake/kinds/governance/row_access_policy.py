@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from freehold.api.resource import Domain
+from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
-from freehold.snowflake.model.fields import comment, tags
+from freehold.snowflake.model.fields import TagValues, comment, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -17,11 +18,11 @@ class RowAccessPolicySpec(InSchemaSpec):
 
     signature: list[Argument] = _policy_body.signature("BOOLEAN")
     """Its arguments: the values of the columns that it decides by."""
-    body: str = _policy_body.body("COMMENT")
+    body: SqlText = _policy_body.body("COMMENT")
     """The condition, which is true for the rows that are seen."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

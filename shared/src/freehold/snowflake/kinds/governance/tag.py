@@ -11,6 +11,7 @@ from pydantic import StringConstraints
 
 from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema
 from freehold.base.sql import Sql
@@ -33,7 +34,7 @@ from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
 
-TagValue = Annotated[str, StringConstraints(min_length=1, max_length=256)]
+TagValue = Annotated[Text, StringConstraints(min_length=1, max_length=256)]
 """A tag value."""
 
 
@@ -248,7 +249,7 @@ class TagSpec(InSchemaSpec):
     )
     """Whether it goes along to what is made from what it is set on. Needs Enterprise Edition. What it has reached keeps
     it when this changes."""
-    on_conflict: str | None = diffed(
+    on_conflict: Text | None = diffed(
         _diff_on_conflict,
         codec=Codec(),
         observe=column("on_conflict"),
@@ -258,7 +259,10 @@ class TagSpec(InSchemaSpec):
         max_length=256,
     )
     """The value where several meet: a text, or ALLOWED_VALUES_SEQUENCE for the one that allowedValues lists first."""
-    masking_policies: list[Annotated[str, StringConstraints(min_length=1, max_length=1024)]] | None = diffed(
+    masking_policies: (
+        list[Annotated[str, StringConstraints(min_length=1, max_length=1024), Names("MASKING POLICY", "use", split)]]
+        | None
+    ) = diffed(
         _diff_policies,
         codec=_PoliciesCodec(),
         observe=_observe_policies,
@@ -273,7 +277,7 @@ class TagSpec(InSchemaSpec):
         "MaskingPolicy", resolves_to="masking_policies", qualified=True, max_length=50
     )
     """The MaskingPolicies, in place of their names."""
-    comment: str | None = comment(separate_statement=True)
+    comment: Text | None = comment(separate_statement=True)
     """A note for people."""
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Annotated, Any, Literal, get_args
 
-from freehold.api.common import Name, Reference, ReferenceWithKind
+from freehold.api.common import PartName, Reference, ReferenceWithKind
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_in_schema
+from freehold.base.identifiers import InvalidName, split, split_in_schema, split_signature
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
@@ -51,24 +52,31 @@ class TaggedReference(ReferenceWithKind):
     """Its kind."""
 
 
+def _named_type(spec: TagAssociationSpec) -> str:
+    """Return the type of the object in objectName or objectRef. For a column, that is its table or view."""
+    return "TABLE" if spec.object_type == "COLUMN" else spec.object_type
+
+
 class TagAssociationSpec(SnowflakeSpec):
     """The value of a tag on one object or column. To see it, the session needs a warehouse."""
 
-    tag_name: str | None = qualified_name(split_in_schema)
+    tag_name: Annotated[str, Names("TAG", "use", split)] | None = qualified_name(split_in_schema)
     """The tag by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
     tag_ref: Reference | None = ref("Tag", resolves_to="tag_name", parent=True, qualified=True)
     """The Tag, in place of its name."""
-    tag_value: str = prop("TAG", show="tag_value", codec=Codec(), required=True, min_length=1, max_length=256)
+    tag_value: Text = prop("TAG", show="tag_value", codec=Codec(), required=True, min_length=1, max_length=256)
     """The value: one of the tag's allowedValues, where it has such."""
     object_type: TaggableType = fields.object_name()
     """What has it. A COLUMN is one of the table or view in objectName. The ACCOUNT is that of the ProviderConfig and
     needs no name; all its objects inherit the value, so that allowedDatabases and allowedSchemas must allow all."""
-    object_name: str | None = immutable(min_length=1, max_length=4096)
+    object_name: Annotated[str, Names(_named_type, "attachTo", split_signature)] | None = immutable(
+        min_length=1, max_length=4096
+    )
     """The object by its full name as SQL reads it: WH, DB.SCHEMA or DB.SCHEMA.TABLE, with argument types for a function
     or procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
     object_ref: TaggedReference | None = immutable()
     """The resource whose object has it, in place of its name: a Table or View for a COLUMN."""
-    column_name: Name | None = immutable()
+    column_name: PartName | None = immutable()
     """Stored name of the column, with objectType COLUMN, or ICEBERG TABLE for a column of such a table."""
 
 

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.common import role_assignments
 from freehold.snowflake.kinds.common.role_assignments import grant_option
@@ -19,15 +21,15 @@ from freehold.snowflake.sql import bindings
 class AccountRoleAssignmentSpec(SnowflakeSpec):
     """An account role that is granted to a role or to a user, who then has all that it has."""
 
-    role_name: Name | None = immutable()
+    role_name: Annotated[Name, Names("ROLE", "grantOn")] | None = immutable()
     """The role's stored name."""
     role_ref: Reference | None = ref("AccountRole", resolves_to="role_name", parent=True)
     """The AccountRole, in place of its name."""
-    to_role: Name | None = immutable()
+    to_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
     """Stored name of the role that gets it."""
     to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
     """The AccountRole that gets it, in place of its name."""
-    to_user: Name | None = immutable()
+    to_user: Annotated[Name, Names("USER", "grantTo")] | None = immutable()
     """Stored name of the user who gets it."""
     to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
     """The User who gets it, in place of the name."""

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
-from freehold.base.identifiers import InvalidName
+from freehold.api.text import Names
+from freehold.base.identifiers import InvalidName, split
 from freehold.snowflake.kinds.common import role_assignments
 from freehold.snowflake.kinds.common.role_assignments import grant_option
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
@@ -19,21 +21,21 @@ from freehold.snowflake.sql import bindings
 class DatabaseRoleAssignmentSpec(SnowflakeSpec):
     """A database role that is granted to an account role, to another role of its database or to a share."""
 
-    database_role: str | None = qualified_name()
+    database_role: Annotated[str, Names("DATABASE ROLE", "grantOn", split)] | None = qualified_name()
     """The role, as DATABASE.ROLE; names in double quotes keep their case."""
     database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
     """The DatabaseRole, in place of its name."""
-    to_role: Name | None = immutable()
+    to_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
     """Stored name of the account role that gets it."""
     to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
     """The AccountRole that gets it, in place of its name."""
-    to_database_role: str | None = qualified_name()
+    to_database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = qualified_name()
     """The role of the same database that gets it, as DATABASE.ROLE."""
     to_database_role_ref: Reference | None = ref(
         "DatabaseRole", resolves_to="to_database_role", parent=True, qualified=True
     )
     """The DatabaseRole that gets it, in place of its name."""
-    to_share: Name | None = immutable()
+    to_share: Annotated[Name, Names("SHARE", "grantTo")] | None = immutable()
     """Stored name of the share that gets it."""
     to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
     """The Share that gets it, in place of its name."""

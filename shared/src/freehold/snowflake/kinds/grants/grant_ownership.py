@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
+from operator import attrgetter
 from typing import Annotated, Literal
 
 from pydantic import ConfigDict
 
-from freehold.api.common import Name, OneOf, Reference, ReferenceWithKind
+from freehold.api.common import Name, Reference, ReferenceWithKind
 from freehold.api.resource import Domain, Rule, exactly_one, only_when, with_cel_rules
+from freehold.api.text import Names, OneOf
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_in_database, unquote
+from freehold.base.identifiers import InvalidName, split, split_in_database, split_signature, unquote
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
@@ -134,7 +136,9 @@ class GrantOwnershipSpec(SnowflakeSpec):
 
     object_type: TransferableType | None = immutable()
     """What it is."""
-    object_name: str | None = immutable(min_length=1, max_length=4096)
+    object_name: Annotated[str, Names(attrgetter("object_type"), "grantOn", split_signature)] | None = immutable(
+        min_length=1, max_length=4096
+    )
     """The object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME, by its type; with argument types for a function or
     procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
     object_ref: OwnedReference | None = immutable()
@@ -145,13 +149,13 @@ class GrantOwnershipSpec(SnowflakeSpec):
     delete this resource before another role gets them."""
     all: OwnedObjects | None = immutable()
     """All objects of a type that are there: each is given away by itself, a new one at the next resync."""
-    account_role: Name | None = prop(
+    account_role: Annotated[Name, Names("ROLE", "grantTo")] | None = prop(
         "TO ROLE", observe=partial(_observe_owner, "ROLE"), codec=_OWNER_CODECS["ROLE"], reset=KEEP, max_length=255
     )
     """Stored name of the role that owns it."""
     account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role")
     """The AccountRole that owns it, in place of its name."""
-    database_role: str | None = prop(
+    database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = prop(
         "TO DATABASE ROLE",
         observe=partial(_observe_owner, "DATABASE ROLE"),
         codec=_OWNER_CODECS["DATABASE ROLE"],

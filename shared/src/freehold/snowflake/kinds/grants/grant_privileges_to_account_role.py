@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.text import Names
 from freehold.snowflake.kinds.common import grant_statements, object_references
 from freehold.snowflake.kinds.common.grant_fields import (
     PRIVILEGE_RULES,
@@ -24,7 +26,7 @@ from freehold.snowflake.sql import bindings
 class GrantPrivilegesToAccountRoleSpec(GrantSpec):
     """Privileges on the account, or on an object, or on objects to come, that an account role has."""
 
-    account_role: Name | None = immutable()
+    account_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
     """Stored name of the role."""
     account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role", parent=True)
     """The AccountRole, in place of its name."""

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, exactly_one
-from freehold.base.identifiers import InvalidName
+from freehold.api.text import Names
+from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common import grant_statements
 from freehold.snowflake.kinds.common.grant_fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
@@ -20,11 +22,11 @@ from freehold.snowflake.sql import bindings
 class GrantPrivilegesToDatabaseRoleSpec(GrantSpec):
     """Privileges on a database, or on an object in it, or on objects to come, that a role of that database has."""
 
-    database_role: str | None = qualified_name()
+    database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = qualified_name()
     """The role, as DATABASE.ROLE; names in double quotes keep their case."""
     database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
     """The DatabaseRole, in place of its name."""
-    on_database: Name | None = immutable()
+    on_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = immutable()
     """Stored name of the database that they are on, which is the role's."""
     on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
     """The Database that they are on, in place of its name."""

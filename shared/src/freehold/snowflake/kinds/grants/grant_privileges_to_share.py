@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Annotated, Any
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, exactly_one
+from freehold.api.text import Names
 from freehold.base import sql
-from freehold.base.identifiers import printed_forms, split_in_database, split_in_schema
+from freehold.base.identifiers import printed_forms, split, split_in_database, split_in_schema, split_signature
 from freehold.base.identity import Binding
 from freehold.snowflake.kinds.common import grant_statements
 from freehold.snowflake.kinds.common.grant_fields import PrivilegesSpec
@@ -46,34 +47,34 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
     """Privileges on a database, or on an object in it, that the accounts have to which a share is offered. The database
     comes first, then its schemas, then what is in them."""
 
-    share: Name | None = immutable()
+    share: Annotated[Name, Names("SHARE", "grantTo")] | None = immutable()
     """Stored name of the share."""
     share_ref: Reference | None = ref("Share", resolves_to="share", parent=True)
     """The Share, in place of its name."""
-    on_database: Name | None = immutable()
+    on_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = immutable()
     """Stored name of the database that they are on: USAGE, of one database a share."""
     on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
     """That Database, in place of its name."""
-    on_schema: str | None = qualified_name()
+    on_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = qualified_name()
     """The schema that they are on, as DATABASE.SCHEMA: USAGE. Names in double quotes keep their case."""
     on_schema_ref: Reference | None = ref("Schema", resolves_to="on_schema", parent=True, qualified=True)
     """That Schema, in place of its name."""
-    on_table: str | None = qualified_name(split_in_schema)
+    on_table: Annotated[str, Names("TABLE", "grantOn", split)] | None = qualified_name(split_in_schema)
     """The table of any sort that they are on, as DATABASE.SCHEMA.TABLE: SELECT or EVOLVE SCHEMA."""
     on_table_ref: Reference | None = ref("Table", resolves_to="on_table", parent=True, qualified=True)
     """That Table, in place of its name."""
-    on_view: str | None = qualified_name(split_in_schema)
+    on_view: Annotated[str, Names("VIEW", "grantOn", split)] | None = qualified_name(split_in_schema)
     """The view that they are on, as DATABASE.SCHEMA.VIEW: SELECT. It must be secure, unless the share's
     secureObjectsOnly is false."""
     on_view_ref: Reference | None = ref("View", resolves_to="on_view", parent=True, qualified=True)
     """That View, in place of its name."""
-    on_tag: str | None = qualified_name(split_in_schema)
+    on_tag: Annotated[str, Names("TAG", "grantOn", split)] | None = qualified_name(split_in_schema)
     """The tag that they are on, as DATABASE.SCHEMA.TAG: READ."""
     on_tag_ref: Reference | None = ref("Tag", resolves_to="on_tag", parent=True, qualified=True)
     """That Tag, in place of its name."""
-    on_function: str | None = immutable()
+    on_function: Annotated[str, Names("FUNCTION", "grantOn", split_signature)] | None = immutable()
     """The secure function that they are on, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER): USAGE."""
-    on_all_tables_in_schema: str | None = qualified_name()
+    on_all_tables_in_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = qualified_name()
     """The schema on all of whose tables they are, as DATABASE.SCHEMA: each is put into the share by itself, a new one
     at the next resync."""
 

@@ -8,8 +8,9 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.model.capabilities import (
@@ -28,7 +29,7 @@ from freehold.snowflake.model.property import KEEP, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
-S3Location = Annotated[str, Field(min_length=1, max_length=1024, pattern=r"^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$")]
+S3Location = Annotated[Text, Field(min_length=1, max_length=1024, pattern=r"^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$")]
 """An S3 location. It cannot contain commas, because DESCRIBE uses them as separators."""
 
 
@@ -47,7 +48,7 @@ class _OptionalStringCodec(Codec):
 class StorageIntegrationAWSSpec(SnowflakeSpec):
     """Access of stages to buckets of Amazon S3, by a role of AWS that trusts Snowflake, without credentials."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The integration's name as it is stored: case kept, never folded."""
     storage_provider: Literal["S3", "S3GOV", "S3CHINA"] = _described_prop(
         "STORAGE_PROVIDER",
@@ -60,7 +61,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         default="S3",
     )
     """Where the buckets are: S3, the public sector's S3GOV, or S3CHINA. It can't be changed."""
-    storage_aws_role_arn: str = _described_prop(
+    storage_aws_role_arn: Text = _described_prop(
         "STORAGE_AWS_ROLE_ARN",
         alias="storageAWSRoleARN",
         required=True,
@@ -72,7 +73,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
     """ARN of the role that has access to the buckets and trusts the user in status.outputs, such as
     arn:aws:iam::001234567890:role/snowflake. Another role has to trust that as well, or stages fail when they are
     used."""
-    storage_aws_external_id: str | None = _described_prop(
+    storage_aws_external_id: Text | None = _described_prop(
         "STORAGE_AWS_EXTERNAL_ID",
         codec=_OptionalStringCodec(),
         alias="storageAWSExternalID",
@@ -99,7 +100,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         "STORAGE_BLOCKED_LOCATIONS", codec=StringSet(), max_length=200
     )
     """Where they may not be, inside what is allowed."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
 
 

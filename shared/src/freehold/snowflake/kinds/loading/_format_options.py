@@ -17,6 +17,7 @@ from pydantic import Field
 
 from freehold.api.model import Model
 from freehold.api.resource import Rule
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Choice, Codec, Comment
@@ -203,17 +204,17 @@ class FormatOptions(Model):
         Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
     ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))
     """How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY."""
-    record_delimiter: str | None = _option(
+    record_delimiter: Text | None = _option(
         "RECORD_DELIMITER", "CSV", "\n", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
     r"""What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values, or NONE."""
-    field_delimiter: str | None = _option(
+    field_delimiter: Text | None = _option(
         "FIELD_DELIMITER", "CSV", ",", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
     """What ends a field, spelled as recordDelimiter."""
     multi_line: bool | None = _option("MULTI_LINE", "CSV JSON", True)
     """Whether a record may go over several lines."""
-    file_extension: str | None = _option("FILE_EXTENSION", "CSV JSON", "", codec=Comment(), max_length=256)
+    file_extension: Text | None = _option("FILE_EXTENSION", "CSV JSON", "", codec=Comment(), max_length=256)
     """Extension of files that are unloaded; by default it follows from type and compression."""
     parse_header: bool | None = _option("PARSE_HEADER", "CSV", False, separate_statement=True)
     """Whether the first row has the names of columns."""
@@ -221,15 +222,15 @@ class FormatOptions(Model):
     """Lines at the start of a file that are skipped."""
     skip_blank_lines: bool | None = _option("SKIP_BLANK_LINES", "CSV", False)
     """Whether blank lines are skipped; else they end in an error."""
-    date_format: str | None = _option(
+    date_format: Text | None = _option(
         "DATE_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
     """Format of dates, or AUTO."""
-    time_format: str | None = _option(
+    time_format: Text | None = _option(
         "TIME_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
     """Format of times, or AUTO."""
-    timestamp_format: str | None = _option(
+    timestamp_format: Text | None = _option(
         "TIMESTAMP_FORMAT",
         "CSV JSON",
         "AUTO",
@@ -243,11 +244,11 @@ class FormatOptions(Model):
         "BINARY_FORMAT", "CSV JSON", "HEX", codec=Choice(quoted=False)
     )
     """How binary values are written as text."""
-    escape: str | None = _option(
+    escape: Text | None = _option(
         "ESCAPE", "CSV", "NONE", codec=_CHARS_OR_NONE, check=_check_single_character, min_length=1, max_length=16
     )
     """The character that escapes others in every field, or NONE."""
-    escape_unenclosed_field: str | None = _option(
+    escape_unenclosed_field: Text | None = _option(
         "ESCAPE_UNENCLOSED_FIELD",
         "CSV",
         "\\",
@@ -259,7 +260,7 @@ class FormatOptions(Model):
     """The character that escapes others in fields without enclosure, or NONE. By default the backslash."""
     trim_space: bool | None = _option("TRIM_SPACE", "CSV JSON AVRO ORC PARQUET", False)
     """Whether blanks around values are removed."""
-    field_optionally_enclosed_by: str | None = _option(
+    field_optionally_enclosed_by: Text | None = _option(
         "FIELD_OPTIONALLY_ENCLOSED_BY",
         "CSV",
         "NONE",
@@ -269,7 +270,7 @@ class FormatOptions(Model):
         max_length=16,
     )
     """The single or double quote around texts, or NONE."""
-    null_if: list[Annotated[str, Field(max_length=1024)]] | None = _option(
+    null_if: list[Annotated[Text, Field(max_length=1024)]] | None = _option(
         "NULL_IF",
         "CSV JSON AVRO ORC PARQUET",
         lambda options: (r"\N",) if options.type == "CSV" else (),

@@ -6,13 +6,14 @@ Source: "CREATE STAGE", "ALTER STAGE" and "DESCRIBE STAGE" in the Snowflake SQL 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Annotated, Any
 
 from pydantic import ConfigDict
 
 from freehold.api.common import Reference
 from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_in_schema
 from freehold.base.sql import Sql
@@ -43,7 +44,9 @@ class FileFormatUse(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("formatName", "formatRef", "options")))
 
-    format_name: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    format_name: Annotated[str, Names("FILE FORMAT", "use", split)] | None = checked(
+        split_in_schema, default=None, min_length=1, max_length=1024
+    )
     """Fully-qualified name of a file format as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must
     be."""
     format_ref: Reference | None = ref("FileFormat", resolves_to="format_name", qualified=True)

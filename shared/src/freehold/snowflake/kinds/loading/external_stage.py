@@ -10,6 +10,7 @@ from pydantic import ConfigDict, StringConstraints
 from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when, with_cel_rules
+from freehold.api.text import Names, Text
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.loading._stages import (
     DETAIL,
@@ -32,7 +33,7 @@ from freehold.snowflake.model.property import Reset, set_to
 from freehold.snowflake.model.secrets import secret
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
-NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=4096)]
+NonEmptyString = Annotated[Text, StringConstraints(min_length=1, max_length=4096)]
 
 
 class _UrlCodec(Codec):
@@ -75,7 +76,7 @@ class StageCredentials(Model):
     """Key of a Secret that holds the secret part of it."""
     aws_token: SecretKeyReference | None = secret("AWS_TOKEN")
     """Key of a Secret that holds the session token that belongs to it, where it is temporary."""
-    aws_role: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ROLE)] | None = prop("AWS_ROLE")
+    aws_role: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.ROLE)] | None = prop("AWS_ROLE")
     """ARN of a role that Snowflake takes on."""
     azure_sas_token: SecretKeyReference | None = secret("AZURE_SAS_TOKEN")
     """Key of a Secret that holds a shared access signature of Azure."""
@@ -129,13 +130,15 @@ class ExternalDirectory(Directory):
     """Whether it is filled at creation. By default it is."""
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
     """Whether it is refreshed when the cloud tells of changes. No change leads from one to the other."""
-    notification_integration: Name | None = prop("NOTIFICATION_INTEGRATION", recreate_when=operator.ne)
+    notification_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
+        "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
+    )
     """Notification integration that tells of changes, on Google Cloud and Azure, as it is stored."""
     notification_integration_ref: Reference | None = ref(
         "QueueNotificationIntegration", resolves_to="notification_integration"
     )
     """QueueNotificationIntegration, in place of its name."""
-    aws_sns_topic: Annotated[str, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
+    aws_sns_topic: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
         "AWS_SNS_TOPIC", recreate_when=operator.ne
     )
     """ARN of the SNS topic that tells of changes, on Amazon S3."""
@@ -145,20 +148,20 @@ class ExternalStageSpec(InSchemaSpec):
     """A place for files in a bucket or container of a cloud."""
 
     url: Annotated[
-        str,
+        Text,
         StringConstraints(max_length=4096, pattern=r"^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])"),
     ] = prop("URL", show="url", codec=_UrlCodec(), recreate_when=_url_changed, required=True)
     """Where the files are: s3://bucket/path/, gcs://bucket/path/, azure://account.blob.core.windows.net/container/."""
     endpoint: NonEmptyString | None = prop("ENDPOINT", show="endpoint", recreate_when=operator.ne)
     """Host of a storage that speaks the protocol of S3, for s3compat:// only."""
-    aws_access_point_arn: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
+    aws_access_point_arn: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
         "AWS_ACCESS_POINT_ARN",
         observe=describe_property("AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
         details=(DETAIL,),
         recreate_when=_is_removed,
     )
     """ARN of the access point of S3 that leads to the files. It can be changed, and not be taken away."""
-    storage_integration: Name | None = prop(
+    storage_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), recreate_when=_is_removed
     )
     """Storage integration that has access to the files. It can be changed, and not be taken away."""
@@ -189,7 +192,7 @@ class ExternalStageSpec(InSchemaSpec):
     """The directory table, which lists the files."""
     file_format: FileFormatUse | None = file_format()
     """How the files are read."""
-    comment: str | None = comment(reset=set_to(""))
+    comment: Text | None = comment(reset=set_to(""))
     """A note for people."""
 
 

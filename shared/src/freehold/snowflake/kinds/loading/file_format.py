@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from freehold.api.resource import Domain
+from freehold.api.text import Text
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, delimiter_errors
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import comment
@@ -17,7 +18,7 @@ from freehold.snowflake.model.steps import FieldDiff, Step
 class FileFormatSpec(FormatOptions, InSchemaSpec):
     """How files are read and written: what they are, and how values stand in them."""
 
-    comment: str | None = comment(reset=set_to(""))
+    comment: Text | None = comment(reset=set_to(""))
     """A note for people."""
 
 

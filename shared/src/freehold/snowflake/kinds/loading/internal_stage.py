@@ -9,6 +9,7 @@ from pydantic import ConfigDict
 
 from freehold.api.model import Model
 from freehold.api.resource import Domain, with_cel_rules
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading._stages import (
@@ -80,7 +81,7 @@ class InternalStageSpec(InSchemaSpec):
     """The directory table, which lists the files."""
     file_format: FileFormatUse | None = file_format()
     """How the files are read."""
-    comment: str | None = comment(reset=set_to(""))
+    comment: Text | None = comment(reset=set_to(""))
     """A note for people."""
 
 

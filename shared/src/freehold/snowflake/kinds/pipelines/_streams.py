@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import AwareDatetime, ConfigDict, Field
 
 from freehold.api.model import Model
 from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_in_schema
 from freehold.base.sql import Sql
@@ -35,9 +36,11 @@ class TimeTravelPoint(Model):
     """A time with its zone."""
     offset: int | None = Field(default=None, le=0, ge=-31_536_000)
     """Seconds from now: zero or less."""
-    statement: str | None = Field(default=None, min_length=1, max_length=64, pattern="^[0-9A-Za-z-]+$")
+    statement: Text | None = Field(default=None, min_length=1, max_length=64, pattern="^[0-9A-Za-z-]+$")
     """Query id of a statement."""
-    stream: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    stream: Annotated[str, Names("STREAM", "use", split)] | None = checked(
+        split_in_schema, default=None, min_length=1, max_length=1024
+    )
     """Another stream, by its fully-qualified name, whose offset is taken over."""
 
 
@@ -75,6 +78,11 @@ def _observe_source(observation: Observation) -> object:
     return parts if len(parts) == 3 else UNKNOWN
 
 
+def source_schema(spec: Any) -> tuple[str | None, ...]:
+    """Return the database and schema of a stream's source, which default to those of the stream."""
+    return spec.source_database_name or spec.database_name, spec.source_schema_name or spec.schema_name
+
+
 def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
     """Declare the field that names a stream's source object.
 
@@ -86,8 +94,7 @@ def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
     def parts(spec: Any) -> tuple[str | None, ...] | None:
         if name(spec) is None:
             return None
-        container = (spec.source_database_name or spec.database_name, spec.source_schema_name or spec.schema_name)
-        return (*container, name(spec))
+        return (*source_schema(spec), name(spec))
 
     return clause(
         f"ON {object_type}",

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Annotated, Any
 
 import orjson
 from pydantic import ConfigDict
@@ -16,6 +16,7 @@ from pydantic import ConfigDict
 from freehold.api.common import Name, Reference
 from freehold.api.model import Model
 from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
@@ -25,6 +26,7 @@ from freehold.snowflake.model.fields import custom, diffed, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import own_schema
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.model.suspension import AnyChangeExcept, Graph, Suspension
 
@@ -169,6 +171,10 @@ SUSPENDED_DUE_TO_ERRORS = "SUSPENDED_DUE_TO_ERRORS"
 # --- Graph fields ---
 
 
+GraphTask = Annotated[Name, Names("TASK", "attachTo", within=own_schema)]
+"""Name of a task in the same schema, whose graph this task joins."""
+
+
 class Predecessor(Model):
     """A task that another one runs after."""
 
@@ -176,7 +182,7 @@ class Predecessor(Model):
 
     ref: Reference | None = ref("Task", resolves_to="name", same_schema=True)
     """The Task, in place of its name."""
-    name: Name | None = None
+    name: GraphTask | None = None
     """Its stored name. It lies in the same schema."""
 
 

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, at_most_one
+from freehold.api.text import Names, SqlText, Text
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model import composite_fields
@@ -52,13 +54,13 @@ def _is_started(observation: Observation) -> bool:
 class AlertSpec(InSchemaSpec):
     """A statement that Snowflake runs when a query finds rows, which it asks by a schedule or on new data."""
 
-    warehouse_name: Name | None = prop(
+    warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "WAREHOUSE", show="warehouse", codec=Identifier(absent="null"), separate_statement=True
     )
     """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """The Warehouse, in place of its name."""
-    schedule: str | None = custom(
+    schedule: Text | None = custom(
         clause=_schedule_clause,
         alter=_alter_schedule,
         observe=column("schedule"),
@@ -71,9 +73,9 @@ class AlertSpec(InSchemaSpec):
     )
     """When the condition is asked: 10 MINUTE, or USING CRON 0 9 * * MON UTC. Without one it is asked of new rows in the
     one table or view that it reads, whose changes must be tracked; no ALTER leads from one sort to the other."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    condition: str = custom(
+    condition: SqlText = custom(
         clause=lambda query: sql.sql("IF (EXISTS ({query}))", query=_QUERY_CODEC.render(query)),
         alter=_modify_condition,
         observe=column("condition"),
@@ -86,7 +88,7 @@ class AlertSpec(InSchemaSpec):
         max_length=composite_fields.MAX_SQL_LENGTH,
     )
     """One SELECT, SHOW or CALL: the action runs when it has rows."""
-    action: str = composite_fields.sql_fragment(
+    action: SqlText = composite_fields.sql_fragment(
         "THEN",
         check=lexer.check_statement,
         observe=column("action"),

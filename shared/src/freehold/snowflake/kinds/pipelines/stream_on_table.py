@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from freehold.api.common import Name, Reference
+from typing import Annotated
+
+from freehold.api.common import Name, PartName, Reference
 from freehold.api.resource import Domain, exactly_one, only_when
+from freehold.api.text import Names, Text
 from freehold.base import identifiers
 from freehold.snowflake.kinds.pipelines import _streams
 from freehold.snowflake.kinds.pipelines._streams import TimeTravelPoint
 from freehold.snowflake.model.capabilities import Adoption, Health, ObjectType, Prerequisite, StatusOptions
-from freehold.snowflake.model.fields import checked, comment, ref, tags, unsupported
+from freehold.snowflake.model.fields import TagValues, checked, comment, ref, tags, unsupported
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -17,15 +20,17 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 class StreamOnTableSpec(InSchemaSpec):
     """What has changed in a table since the stream was read last. Only its comment can be altered."""
 
-    table_name: Name | None = _streams.source("TABLE", lambda spec: spec.table_name)
+    table_name: Annotated[Name, Names("TABLE", "use", within=_streams.source_schema)] | None = _streams.source(
+        "TABLE", lambda spec: spec.table_name
+    )
     """The table's stored name. It lies in the schema of the stream, unless sourceSchemaName says otherwise."""
     table_ref: Reference | None = ref(
         "Table", resolves_to="table_name", container_fields=("source_database_name", "source_schema_name")
     )
     """The Table, in place of its names."""
-    source_database_name: Name | None = checked(identifiers.validate_name, default=None)
+    source_database_name: PartName | None = checked(identifiers.validate_name, default=None)
     """Stored name of the table's database, by default that of the stream."""
-    source_schema_name: Name | None = checked(identifiers.validate_name, default=None)
+    source_schema_name: PartName | None = checked(identifiers.validate_name, default=None)
     """Stored name of the table's schema, by default that of the stream."""
     at: TimeTravelPoint | None = _streams.point()
     """Where in the past it begins, as far as Time Travel reaches back. Acts at creation only. By default now."""
@@ -33,11 +38,11 @@ class StreamOnTableSpec(InSchemaSpec):
     """Whether it tells of added rows alone. By default false."""
     show_initial_rows: bool | None = _streams.initial_rows()
     """Whether it first tells all rows that are there. Acts at creation only."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
     copy_grants: bool | None = unsupported("a stream is never replaced, so that its grants stay: leave it out")
     """Keep privileges when the stream is replaced."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 import orjson
 from pydantic.alias_generators import to_camel
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.api.text import Names, SqlText, Text
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import LogLevel
@@ -18,6 +19,7 @@ from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize, rank
 from freehold.snowflake.kinds.pipelines._task_graph import (
     GRAPH_QUERY,
     SUSPENSION,
+    GraphTask,
     Predecessor,
     finalize_field,
     order_steps,
@@ -27,7 +29,12 @@ from freehold.snowflake.kinds.pipelines._task_graph import (
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, ScheduleCodec
-from freehold.snowflake.model.composite_fields import SESSION_PARAMETERS, known_parameters_rule, parameters
+from freehold.snowflake.model.composite_fields import (
+    PARAMETER_NAMES,
+    SESSION_PARAMETERS,
+    known_parameters_rule,
+    parameters,
+)
 from freehold.snowflake.model.fields import comment, custom, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
@@ -89,7 +96,9 @@ _RESET_OVERLAP_POLICY = Reset(
 class TaskSpec(InSchemaSpec):
     """A statement that Snowflake runs by a schedule, after other tasks, or when a stream has data."""
 
-    warehouse_name: Name | None = prop("WAREHOUSE", show="warehouse", codec=Identifier(absent="null"))
+    warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
+        "WAREHOUSE", show="warehouse", codec=Identifier(absent="null")
+    )
     """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """The Warehouse, in place of its name."""
@@ -97,11 +106,11 @@ class TaskSpec(InSchemaSpec):
         "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=SIZE
     )
     """Compute of the first runs of a serverless task; afterwards Snowflake chooses."""
-    schedule: str | None = prop(
+    schedule: Text | None = prop(
         "SCHEDULE", show="schedule", codec=ScheduleCodec(), check=schedules.parse_schedule, min_length=1, max_length=256
     )
     """When it runs: an interval such as 10 MINUTES, or USING CRON 0 9 * * MON Europe/Berlin."""
-    config: str | None = prop(
+    config: Text | None = prop(
         "CONFIG",
         show="config",
         codec=_ConfigCodec(),
@@ -117,19 +126,21 @@ class TaskSpec(InSchemaSpec):
         "OVERLAP_POLICY", show="overlap_policy", codec=Choice(quoted=False), reset=_RESET_OVERLAP_POLICY
     )
     """Whether runs of the graph may overlap. Of a root only."""
-    session_parameters: dict[str, str] | None = parameters(_TASK_SESSION_PARAMETERS, level="TASK", separator=", ")
+    session_parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(
+        _TASK_SESSION_PARAMETERS, level="TASK", separator=", "
+    )
     """Parameters of the session that it runs in, by name in upper case."""
     user_task_timeout_ms: int | None = parameter("USER_TASK_TIMEOUT_MS", ge=0, le=604_800_000)
     """Milliseconds after which a run is stopped; 0 means never."""
     suspend_task_after_num_failures: int | None = parameter("SUSPEND_TASK_AFTER_NUM_FAILURES", ge=0)
     """Failed runs in a row after which Snowflake suspends it; 0 turns that off. Takes effect on a root."""
-    error_integration_name: Name | None = prop(
+    error_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "ERROR_INTEGRATION", show="error_integration", codec=Identifier(absent="null")
     )
     """Notification integration that is told of failures."""
     error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
     """The notification integration, in place of its name."""
-    success_integration_name: Name | None = prop(
+    success_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "SUCCESS_INTEGRATION", show="success_integration", codec=Identifier(absent="null")
     )
     """Notification integration that is told of successes."""
@@ -143,9 +154,9 @@ class TaskSpec(InSchemaSpec):
     """Severity from which events are logged."""
     trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = parameter("TRACE_LEVEL")
     """When spans are traced."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    finalize_name: Name | None = finalize_field()
+    finalize_name: GraphTask | None = finalize_field()
     """The root task after whose graph it runs, whatever came of that."""
     finalize_ref: Reference | None = ref("Task", resolves_to="finalize_name", same_schema=True)
     """The root Task, in place of its name. It lies in the same schema."""
@@ -155,7 +166,7 @@ class TaskSpec(InSchemaSpec):
         "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", ge=10, le=604_800
     )
     """Seconds between runs of a task that a stream triggers."""
-    target_completion_interval: str | None = prop(
+    target_completion_interval: Text | None = prop(
         "TARGET_COMPLETION_INTERVAL",
         show="target_completion_interval",
         codec=ScheduleCodec(),
@@ -174,7 +185,7 @@ class TaskSpec(InSchemaSpec):
     """Most compute of a serverless task."""
     after: list[Predecessor] | None = predecessors_field()
     """The tasks that it runs after, once all of them have succeeded."""
-    execute_as_user: Name | None = custom(
+    execute_as_user: Annotated[Name, Names("USER", "use")] | None = custom(
         alter=_alter_execute_as,
         observe=column("execute_as_user"),
         source="show.execute_as_user",
@@ -184,7 +195,7 @@ class TaskSpec(InSchemaSpec):
     """User on whose behalf it runs, who must have granted that to the task's owner. By default a user of the system."""
     execute_as_user_ref: Reference | None = ref("User", resolves_to="execute_as_user")
     """The User, in place of its name."""
-    when: str | None = composite_fields.sql_fragment(
+    when: SqlText | None = composite_fields.sql_fragment(
         "WHEN",
         check=lexer.check_expression,
         observe=column("condition"),
@@ -194,7 +205,7 @@ class TaskSpec(InSchemaSpec):
         max_length=100_000,
     )
     """Condition of a run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM')."""
-    sql_statement: str = composite_fields.sql_fragment(
+    sql_statement: SqlText = composite_fields.sql_fragment(
         "AS",
         check=lexer.check_statement,
         observe=column("definition"),

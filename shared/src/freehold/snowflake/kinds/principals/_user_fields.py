@@ -14,6 +14,7 @@ from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.api.model import Model
 from freehold.api.resource import Rule, with_cel_rules
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, printed_forms, qualified, split, unquote
 from freehold.base.sql import Sql
@@ -115,7 +116,7 @@ class PublicKeyCodec(Codec):
 WORKLOAD_IDENTITY_DETAIL = "workloads"
 """Key of the workload identity query among the detail queries."""
 
-_NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+_NonEmptyString = Annotated[Text, StringConstraints(min_length=1, max_length=1024)]
 
 
 def _required_for(types: tuple[str, ...], field: str) -> Rule:
@@ -145,7 +146,7 @@ class WorkloadIdentity(Model):
     """Who attests the workload."""
     arn: _NonEmptyString | None = None
     """AWS: ARN of the user or role."""
-    issuer: Annotated[str, StringConstraints(pattern="^https://", max_length=1024)] | None = None
+    issuer: Annotated[Text, StringConstraints(pattern="^https://", max_length=1024)] | None = None
     """AZURE and OIDC: URL of the issuer; AWS: the same where it isn't AWS itself."""
     subject: _NonEmptyString | None = None
     """AZURE, GCP and OIDC: the workload's id, for example system:serviceaccount:NAMESPACE:NAME."""

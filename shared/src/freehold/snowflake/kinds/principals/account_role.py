@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from freehold.api.common import Name
+from freehold.api.common import OwnName
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import Text
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, StatusOptions
-from freehold.snowflake.model.fields import comment, object_name, tags
+from freehold.snowflake.model.fields import TagValues, comment, object_name, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
@@ -19,11 +20,11 @@ SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "
 class AccountRoleSpec(SnowflakeSpec):
     """A role of the account, which holds privileges. Nobody has it until it is granted, not even its owner."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The role's name as it is stored: case kept, never folded."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

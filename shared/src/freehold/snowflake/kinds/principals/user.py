@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
-from freehold.api.common import Name, Reference, SecretKeyReference
+from freehold.api.common import Name, OwnName, Reference, SecretKeyReference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
+from freehold.api.text import Names, Text
 from freehold.base import sql
+from freehold.base.identifiers import split
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.principals import _user_fields
 from freehold.snowflake.kinds.principals._user_fields import (
@@ -33,11 +35,12 @@ from freehold.snowflake.model.codecs import Boolean, Choice, Comment, Identifier
 from freehold.snowflake.model.composite_fields import (
     BOOLEAN,
     CHOICE,
+    PARAMETER_NAMES,
     SESSION_PARAMETERS,
     known_parameters_rule,
     parameters,
 )
-from freehold.snowflake.model.fields import comment, object_name, prop, ref, tags
+from freehold.snowflake.model.fields import TagValues, comment, object_name, prop, ref, tags
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
@@ -92,16 +95,20 @@ def _describe_query(target: Target) -> Sql:
     return sql.sql("DESCRIBE USER {name}", name=target.name)
 
 
+def _namespace_type(spec: UserSpec) -> str:
+    return "DATABASE" if len(split(spec.default_namespace or "")) == 1 else "SCHEMA"
+
+
 class UserSpec(SnowflakeSpec):
     """A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment)."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The user's name as it is stored: case kept, never folded, one part whatever dots it has."""
     password: SecretKeyReference | None = secret(
         "PASSWORD", observe=_observe_password, ignored_error=PASSWORD_REUSE_ERROR
     )
     """Where the password is. It is set again when the Secret's value changes, or when the user has none."""
-    login_name: str | None = prop(
+    login_name: Text | None = prop(
         "LOGIN_NAME",
         show="login_name",
         observe=_observe_login_name,
@@ -110,11 +117,11 @@ class UserSpec(SnowflakeSpec):
         max_length=255,
     )
     """What the user logs in with, by default its name. Case doesn't matter; no two users have the same."""
-    display_name: str | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
+    display_name: Text | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
     """Name that is shown to people. Removed, it is empty."""
-    first_name: str | None = prop("FIRST_NAME", show="first_name", codec=Comment(), max_length=255)
+    first_name: Text | None = prop("FIRST_NAME", show="first_name", codec=Comment(), max_length=255)
     """First name of a person."""
-    middle_name: str | None = prop(
+    middle_name: Text | None = prop(
         "MIDDLE_NAME",
         observe=null_as(None, describe_property("MIDDLE_NAME")),
         codec=Comment(),
@@ -122,9 +129,9 @@ class UserSpec(SnowflakeSpec):
         max_length=255,
     )
     """Middle name of a person."""
-    last_name: str | None = prop("LAST_NAME", show="last_name", codec=Comment(), max_length=255)
+    last_name: Text | None = prop("LAST_NAME", show="last_name", codec=Comment(), max_length=255)
     """Last name of a person."""
-    email: str | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
+    email: Text | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
     """Address for notifications, once the user has verified it."""
     must_change_password: bool | None = prop(
         "MUST_CHANGE_PASSWORD", separate_statement=True, reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR)
@@ -137,11 +144,13 @@ class UserSpec(SnowflakeSpec):
     """Days until the user expires, counted from when the manifest says so first or anew. 0 means never."""
     mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000)
     """Minutes until a lock ends, counted likewise."""
-    default_warehouse: Name | None = prop("DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier())
+    default_warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
+        "DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier()
+    )
     """Warehouse of a new session. Snowflake doesn't check it, and it grants nothing."""
     default_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="default_warehouse", weak=True)
     """Warehouse to use, in place of its name. It isn't waited for."""
-    default_namespace: str | None = prop(
+    default_namespace: Annotated[str, Names(_namespace_type, "use", split)] | None = prop(
         "DEFAULT_NAMESPACE",
         show="default_namespace",
         codec=DefaultNamespaceCodec(),
@@ -150,7 +159,9 @@ class UserSpec(SnowflakeSpec):
         max_length=1024,
     )
     """Database of a new session, or DATABASE.SCHEMA. Snowflake doesn't check it, and it grants nothing."""
-    default_role: Name | None = prop("DEFAULT_ROLE", show="default_role", codec=Identifier())
+    default_role: Annotated[Name, Names("ROLE", "use")] | None = prop(
+        "DEFAULT_ROLE", show="default_role", codec=Identifier()
+    )
     """Role of a new session. Snowflake doesn't check it: an AccountRoleAssignment gives the user the role."""
     default_role_ref: Reference | None = ref("AccountRole", resolves_to="default_role", weak=True)
     """AccountRole to use, in place of its name. It isn't waited for."""
@@ -171,7 +182,7 @@ class UserSpec(SnowflakeSpec):
     what it is."""
     rsa_public_key: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key_value")
     """Where the public key for key-pair authentication is."""
-    rsa_public_key_value: str | None = prop(
+    rsa_public_key_value: Text | None = prop(
         "RSA_PUBLIC_KEY",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY")),
         codec=PublicKeyCodec(),
@@ -183,7 +194,7 @@ class UserSpec(SnowflakeSpec):
     """The public key itself, in PEM form or its body alone. It is no secret."""
     rsa_public_key2: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key2_value")
     """Where the second public key is, which serves beside the first one while keys are rotated."""
-    rsa_public_key2_value: str | None = prop(
+    rsa_public_key2_value: Text | None = prop(
         "RSA_PUBLIC_KEY_2",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY_2")),
         codec=PublicKeyCodec(),
@@ -204,9 +215,9 @@ class UserSpec(SnowflakeSpec):
         details=(_user_fields.WORKLOAD_IDENTITY_DETAIL,),
     )
     """Workload that logs in as this user without a secret; of a SERVICE or LEGACY_SERVICE."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    network_policy: Name | None = prop(
+    network_policy: Annotated[Name, Names("NETWORK POLICY", "use")] | None = prop(
         "NETWORK_POLICY",
         observe=object_level_parameter("NETWORK_POLICY", TYPE),
         source="parameters.NETWORK_POLICY",
@@ -217,9 +228,9 @@ class UserSpec(SnowflakeSpec):
     """Network policy of the user alone, in place of the account's."""
     network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
     """NetworkPolicy to use, in place of its name."""
-    parameters: dict[str, str] | None = parameters(USER_PARAMETERS, level=TYPE)
+    parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(USER_PARAMETERS, level=TYPE)
     """Parameters by name, for example STATEMENT_TIMEOUT_IN_SECONDS: "600". All others are left alone."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

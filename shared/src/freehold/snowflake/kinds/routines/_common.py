@@ -14,9 +14,10 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, Literal, TypeVar
 
-from freehold.api.common import Name
+from freehold.api.common import PartName
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import quote
 from freehold.base.sql import Sql
@@ -61,11 +62,11 @@ from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_obs
 class RoutineArgument(Model):
     """An argument."""
 
-    name: Name
+    name: PartName
     """Its name as it is stored. SQL sources fold bare words to upper case, so that X is easiest to refer to."""
-    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
+    type: Text = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
     """Its data type. Length, precision and scale don't count: Snowflake leaves them out."""
-    default_value: str | None = checked(lexer.check_expression, default=None, min_length=1, max_length=4096)
+    default_value: SqlText | None = checked(lexer.check_expression, default=None, min_length=1, max_length=4096)
     """Makes it optional: the expression that stands in for it. Texts have their own single quotes."""
 
 
@@ -178,7 +179,7 @@ class RoutineSpec(InSchemaSpec):
     )
     """The arguments, in order; none by default. Their types tell it from others of its name: with other types it is
     another one, which takes a resource of its own."""
-    returns: str = _described_clause(
+    returns: Text = _described_clause(
         "RETURNS",
         clause=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
         codec=ReturnTypeCodec(),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.routines import _common
 
 _TOKENS = re.compile(
@@ -22,9 +23,9 @@ _TEMPLATE_EXPRESSION = re.compile(r"\$\{([^}]*)\}")
 class FunctionJavascriptSpec(_common.FunctionSpec):
     """A function whose source is JavaScript."""
 
-    comment: str | None = _common.comment("user-defined function")
+    comment: Text | None = _common.comment("user-defined function")
     """A note for people."""
-    body: str = _common.body_field()
+    body: SqlText = _common.body_field()
     """The source, which sees each argument by its exact name: X of an argument X."""
 
 

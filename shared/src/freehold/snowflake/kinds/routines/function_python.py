@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Rule
-from freehold.base.identifiers import split_in_schema
+from freehold.api.text import Names, SqlText, Text
+from freehold.base.identifiers import split, split_in_schema
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.kinds.routines import _common
 from freehold.snowflake.model.fields import checked, clause, keyword, unsupported
@@ -27,25 +29,27 @@ class FunctionPythonSpec(_common.FunctionSpec):
         "AGGREGATE", position=ClausePosition.BEFORE_TYPE, observe=column("is_aggregate"), source="show.is_aggregate"
     )
     """Whether it makes one value of many rows. The handler is a class then."""
-    runtime_version: str = handlers.runtime_version()
+    runtime_version: Text = handlers.runtime_version()
     """Version of Python, such as "3.12". Quote it, so that 3.10 isn't read as 3.1."""
-    comment: str | None = _common.comment("user-defined function")
+    comment: Text | None = _common.comment("user-defined function")
     """A note for people."""
     imports: list[handlers.Import] | None = handlers.imports()
     """Files on stages that the source may import, such as @DB.SCHEMA.STAGE/code.zip. They are read when the function
     is made: another file of the same name changes nothing."""
     packages: list[handlers.Package] | None = handlers.packages()
     """Packages that it needs, such as numpy or pandas==2.2.3, from Snowflake's channel."""
-    snowpark_package: str | None = checked(_check_snowpark, default=None, min_length=1, max_length=256)
+    snowpark_package: Text | None = checked(_check_snowpark, default=None, min_length=1, max_length=256)
     """The package of Snowpark, which functions can do without: snowflake-snowpark-python, with or without ==VERSION. It
     takes the place of one in packages."""
-    artifact_repository: str | None = clause(
+    artifact_repository: Annotated[str, Names("ARTIFACT REPOSITORY", "use", split)] | None = clause(
         "ARTIFACT_REPOSITORY", clause=handlers.repository_clause, check=split_in_schema
     )
     """Repository that packages come from, by its fully-qualified name. Snowflake doesn't tell it afterwards."""
-    handler: str = handlers.handler()
+    handler: Text = handlers.handler()
     """Function, or class with a method, that is called: `run`, `module.run`, `Table`."""
-    external_access_integrations: list[Name] | None = handlers.external_access_integrations()
+    external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = (
+        handlers.external_access_integrations()
+    )
     """Integrations that let it reach hosts outside of Snowflake."""
     external_access_integration_refs: list[Reference] | None = unsupported(
         "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
@@ -53,7 +57,7 @@ class FunctionPythonSpec(_common.FunctionSpec):
     """ExternalAccessIntegrations, in place of their names."""
     secrets: list[handlers.SecretUse] | None = handlers.secrets()
     """Secrets that it may read, which one of the integrations must let through."""
-    body: str | None = _common.body_field(required=False)
+    body: SqlText | None = _common.body_field(required=False)
     """The source; by default it is among the imports."""
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from freehold.api.resource import Rule
+from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.routines import _common
 from freehold.snowflake.model.fields import keyword, unsupported
 from freehold.snowflake.model.observation import column
@@ -24,9 +25,9 @@ class FunctionSQLSpec(_common.FunctionSpec):
         "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
     )
     """Whether results are remembered for equal arguments."""
-    comment: str | None = _common.comment("user-defined function")
+    comment: Text | None = _common.comment("user-defined function")
     """A note for people."""
-    body: str = _common.body_field()
+    body: SqlText = _common.body_field()
     """The expression, or the query; of a function that returns a table always a query."""
 
 

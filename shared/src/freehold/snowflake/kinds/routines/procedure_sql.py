@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
+from freehold.api.text import SqlText, Text
 from freehold.base import sql
 from freehold.snowflake.kinds.routines import _common
 from freehold.snowflake.model.observation import Observation, object_level_parameter
@@ -16,7 +17,7 @@ _AUTO_EVENT_LOGGING = "AUTO_EVENT_LOGGING"
 class ProcedureSQLSpec(_common.ProcedureSpec):
     """A procedure whose source is a block of Snowflake Scripting."""
 
-    comment: str | None = _common.comment("user-defined procedure")
+    comment: Text | None = _common.comment("user-defined procedure")
     """A note for people."""
     execute_as: _common.ExecuteAs | None = _common.execute_as()
     """With whose rights it runs: the owner's by default, or those of whoever calls it."""
@@ -24,7 +25,7 @@ class ProcedureSQLSpec(_common.ProcedureSpec):
         _AUTO_EVENT_LOGGING, separate_statement=True
     )
     """What is logged of each statement in it."""
-    body: str = _common.body_field()
+    body: SqlText = _common.body_field()
     """The block, from BEGIN or DECLARE to END. Names in it without quotes are folded to upper case."""
 
 

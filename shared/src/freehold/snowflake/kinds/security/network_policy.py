@@ -10,8 +10,9 @@ from typing import Annotated, Any
 import orjson
 from pydantic import StringConstraints
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import OwnName, Reference
 from freehold.api.resource import Domain, at_most_one
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema, split_name_list
 from freehold.base.sql import Sql
@@ -111,14 +112,14 @@ def _rules_field(prefix: str) -> Any:
 
 _rule_refs = partial(ref, "NetworkRule", qualified=True, max_length=_MAX_RULES)
 
-Address = Annotated[str, StringConstraints(min_length=7, max_length=18)]
-RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+Address = Annotated[Text, StringConstraints(min_length=7, max_length=18)]
+RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024), Names("NETWORK RULE", "use", split)]
 
 
 class NetworkPolicySpec(SnowflakeSpec):
     """From where users may sign in, once it is attached to the account or to them."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """The policy's name as it is stored: case kept, never folded."""
     allowed_network_rule_list: list[RuleName] | None = _rules_field("ALLOWED")
     """Network rules that let in, each by its fully-qualified name: DATABASE.SCHEMA.NAME."""
@@ -133,7 +134,7 @@ class NetworkPolicySpec(SnowflakeSpec):
     """IPv4 addresses and ranges, such as 192.0.2.0/24, that are let in. Empty without allowed rules lets nobody in."""
     blocked_ip_list: list[Address] | None = _addresses_field("BLOCKED", _check_blockable)
     """IPv4 addresses and ranges that are kept out, even if they are also allowed."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
 
 

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
@@ -26,13 +27,15 @@ class NetworkPolicyAttachmentSpec(SnowflakeSpec):
     """The network policy of the account or of a user: each has one at most. Snowflake refuses one that would keep out
     the address that Freehold itself comes from."""
 
-    policy_name: Name | None = prop(_PARAMETER, show="value", codec=Identifier())
+    policy_name: Annotated[Name, Names("NETWORK POLICY", "use")] | None = prop(
+        _PARAMETER, show="value", codec=Identifier()
+    )
     """Stored name of the policy. Another one takes its place at once."""
     policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="policy_name")
     """The NetworkPolicy, in place of its name."""
     target_type: Literal["ACCOUNT", "USER"] = object_name()
     """Whether all users have it, or one. A user's own policy counts in place of the account's."""
-    target_name: Name | None = immutable()
+    target_name: Annotated[Name, Names("USER", "attachTo")] | None = immutable()
     """Stored name of the user."""
     target_ref: Reference | None = ref("User", resolves_to="target_name", parent=True)
     """The User, in place of the name."""

@@ -13,6 +13,7 @@ from typing import Annotated, Literal
 from pydantic import StringConstraints
 
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import Names, Text
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, StringSet
 from freehold.snowflake.model.fields import comment, prop
@@ -136,6 +137,10 @@ _fixed_prop = partial(prop, codec=Choice(quoted=False), reset=KEEP, recreate_whe
 """Declare a required keyword property that ALTER cannot change."""
 
 
+def _value_type(spec: NetworkRuleSpec) -> str | None:
+    return "COMPUTE POOL" if spec.type == "COMPUTE_POOL" else None
+
+
 class NetworkRuleSpec(InSchemaSpec):
     """Places in a network that policies and integrations let through, or keep out."""
 
@@ -144,7 +149,13 @@ class NetworkRuleSpec(InSchemaSpec):
     ] = _fixed_prop("TYPE", show="type")
     """What the values are."""
     value_list: (
-        list[Annotated[str, StringConstraints(min_length=1, max_length=1024, pattern=r"^[^,{\s]+$|^\{[^{}\s]+\}$")]]
+        list[
+            Annotated[
+                str,
+                StringConstraints(min_length=1, max_length=1024, pattern=r"^[^,{\s]+$|^\{[^{}\s]+\}$"),
+                Names(_value_type, "use"),
+            ]
+        ]
         | None
     ) = prop("VALUE_LIST", observe=_observe_values, codec=_ValuesCodec(), details=("values",), max_length=10_000)
     """The places, such as 10.0.0.0/8 or example.com:443, written as the type has them. Their order means nothing."""
@@ -152,7 +163,7 @@ class NetworkRuleSpec(InSchemaSpec):
         "INGRESS", "INTERNAL_STAGE", "EGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"
     ] = _fixed_prop("MODE", show="mode")
     """What the rule is about: requests to Snowflake, to its internal stages, or from it to the outside."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
 
 

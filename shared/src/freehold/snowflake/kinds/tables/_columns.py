@@ -10,12 +10,14 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from typing import Annotated
 
 from pydantic import ConfigDict
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import PartName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import Rule, at_most_one, with_cel_rules
+from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import qualified, split, split_in_schema
 from freehold.base.sql import Sql
@@ -24,10 +26,10 @@ from freehold.snowflake.kinds.common.column_policies import (
     AttachedPolicy,
     ColumnWithPolicies,
     MaskingPolicyUse,
-    PolicyUse,
+    ProjectionPolicyUse,
 )
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import attribute, checked, ref, tags
+from freehold.snowflake.model.fields import TagValues, attribute, checked, ref, tags
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
 from freehold.snowflake.sql import datatypes, lexer
@@ -90,35 +92,39 @@ class TableColumn(ColumnWithPolicies):
         )
     )
 
-    name: Name
+    name: PartName
     """The column's name as it is stored: case kept, never folded."""
-    type: str = checked(parse_column_type, min_length=1, max_length=16_384)
+    type: Text = checked(parse_column_type, min_length=1, max_length=16_384)
     """Its data type, in any spelling that Snowflake takes. It can be widened: a longer text, more digits."""
     nullable: bool | None = attribute()
     """Whether it takes NULL, which it does by itself unless it belongs to the primary key."""
-    default: str | None = attribute(reset=KEEP, check=lexer.check_expression, max_length=65_536)
+    default: SqlText | None = attribute(reset=KEEP, check=lexer.check_expression, max_length=65_536)
     """Value of new rows that give none: an expression. It belongs to the creation of the column."""
-    sequence: str | None = attribute(reset=KEEP, check=split_in_schema, max_length=1024)
+    sequence: Annotated[str, Names("SEQUENCE", "use", split)] | None = attribute(
+        reset=KEEP, check=split_in_schema, max_length=1024
+    )
     """Sequence that gives new rows their value, by its fully-qualified name; another sequence may take its place."""
     sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True, warn_on_drop=True)
     """The Sequence, in place of its name."""
     identity: ColumnIdentity | None = attribute(reset=KEEP, change=Change.RECREATE)
     """Count new rows. Only for whole numbers."""
-    expression: str | None = attribute(
+    expression: SqlText | None = attribute(
         reset=KEEP, change=Change.RECREATE, check=lexer.check_expression, max_length=65_536
     )
     """Makes it a virtual column: what it is computed by."""
-    collate: str | None = attribute(reset=KEEP, change=Change.RECREATE, check=datatypes.check_collation, max_length=256)
+    collate: Text | None = attribute(
+        reset=KEEP, change=Change.RECREATE, check=datatypes.check_collation, max_length=256
+    )
     """Collation of a text, such as en-ci. By default that of the table, schema, database or account."""
-    comment: str | None = attribute(max_length=1_000_000)
+    comment: Text | None = attribute(max_length=1_000_000)
     """A note for people."""
     masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
     """The masking policy that hides its values."""
-    projection_policy: PolicyUse | None = column_policies.column_policy_attribute()
+    projection_policy: ProjectionPolicyUse | None = column_policies.column_policy_attribute()
     """The projection policy that says who may select it."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
-    previous_name: Name | None = None
+    previous_name: PartName | None = None
     """Name that it had before: a column of that name is renamed, with its data. Harmless afterwards."""
 
     @property

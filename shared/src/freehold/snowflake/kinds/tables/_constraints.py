@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import ConfigDict, Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import PartName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
+from freehold.api.text import Names, SqlText
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema
 from freehold.base.sql import Sql
@@ -55,11 +56,13 @@ class ForeignKey(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("table", "tableRef")))
 
-    table: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    table: Annotated[str, Names("TABLE", "use", split)] | None = checked(
+        split_in_schema, default=None, min_length=1, max_length=1024
+    )
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
     table_ref: Reference | None = ref("Table", resolves_to="table", qualified=True)
     """The Table, in place of its name."""
-    columns: list[Name] = Field(min_length=1, max_length=_MAX_COLUMNS)
+    columns: list[PartName] = Field(min_length=1, max_length=_MAX_COLUMNS)
     """Its columns, in the order of those that refer to them."""
 
 
@@ -83,15 +86,15 @@ class Constraint(Model):
         )
     )
 
-    name: Name
+    name: PartName
     """Its name as it is stored."""
     type: Literal["PrimaryKey", "Unique", "ForeignKey", "Check"]
     """What it is."""
-    columns: list[Name] | None = Field(default=None, min_length=1, max_length=_MAX_COLUMNS)
+    columns: list[PartName] | None = Field(default=None, min_length=1, max_length=_MAX_COLUMNS)
     """Columns of a key, in its order."""
     foreign_key: ForeignKey | None = None
     """What a foreign key refers to."""
-    check: str | None = checked(lexer.check_expression, default=None, max_length=65_536)
+    check: SqlText | None = checked(lexer.check_expression, default=None, max_length=65_536)
     """Condition that every row fulfils."""
 
 

@@ -7,21 +7,22 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
-from typing import Any, Protocol
+from typing import Annotated, Any, Protocol
 
 import orjson
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import PartName
 from freehold.api.model import Model
+from freehold.api.text import Names, Text
 from freehold.base import schedules, sql
-from freehold.base.identifiers import split_in_schema, unquote
+from freehold.base.identifiers import split, split_in_schema, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
     ColumnWithPolicies,
     MaskingPolicyUse,
-    PolicyUse,
+    ProjectionPolicyUse,
     references_query,
 )
 from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff
@@ -40,13 +41,13 @@ _PLACEHOLDER_TYPE = DataType("VARIANT")
 class ViewColumn(ColumnWithPolicies):
     """A column of a view."""
 
-    name: Name
+    name: PartName
     """The column's name as it is stored: case kept, never folded."""
-    comment: str | None = attribute(max_length=1_000_000)
+    comment: Text | None = attribute(max_length=1_000_000)
     """A note for people."""
     masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
     """The masking policy that hides its values."""
-    projection_policy: PolicyUse | None = column_policies.column_policy_attribute()
+    projection_policy: ProjectionPolicyUse | None = column_policies.column_policy_attribute()
     """The projection policy that says who may select it."""
 
     @property
@@ -189,9 +190,11 @@ def data_metric_schedule_field() -> Any:
 class DataMetric(Model):
     """A data metric function with the columns that it measures."""
 
-    function: str = checked(split_in_schema, min_length=1, max_length=1024)
+    function: Annotated[str, Names("DATA METRIC FUNCTION", "use", split)] = checked(
+        split_in_schema, min_length=1, max_length=1024
+    )
     """Its fully-qualified name as SQL reads it, such as SNOWFLAKE.CORE.NULL_COUNT."""
-    columns: list[Name] = Field(max_length=100)
+    columns: list[PartName] = Field(max_length=100)
     """Columns that it is given, in the order of its arguments; none for one such as ROW_COUNT."""
     suspend: bool | None = None
     """Whether it is suspended. A new one runs."""

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Literal
 
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import ObjectType, ShowOptions, StatusOptions
@@ -40,7 +41,7 @@ class SequenceSpec(InSchemaSpec):
     )
     """Whether numbers grow in the order of time. No change leads from NOORDER to ORDER. By default the account's
     parameter NOORDER_SEQUENCE_AS_DEFAULT decides."""
-    comment: str | None = comment(reset=set_to(""))
+    comment: Text | None = comment(reset=set_to(""))
     """A note for people."""
 
 

@@ -10,14 +10,15 @@ from typing import Annotated
 
 from pydantic import Field
 
-from freehold.api.common import Name
+from freehold.api.common import PartName
 from freehold.api.resource import Domain, Rule
+from freehold.api.text import SqlText, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
     AggregationPolicyUse,
-    PolicyUse,
+    JoinPolicyUse,
     RowAccessPolicyUse,
     StorageLifecyclePolicyUse,
 )
@@ -35,7 +36,17 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Codec, Collation
-from freehold.snowflake.model.fields import comment, custom, items, keyword, parameter, prop, tags, unsupported
+from freehold.snowflake.model.fields import (
+    TagValues,
+    comment,
+    custom,
+    items,
+    keyword,
+    parameter,
+    prop,
+    tags,
+    unsupported,
+)
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import Change, ClausePosition, Target
@@ -111,7 +122,7 @@ class TableSpec(InSchemaSpec):
         max_length=100,
     )
     """Keys and conditions, which are made with the table."""
-    cluster_by: list[Annotated[str, Field(min_length=1, max_length=4096)]] | None = custom(
+    cluster_by: list[Annotated[SqlText, Field(min_length=1, max_length=4096)]] | None = custom(
         alter=_alter_clustering,
         observe=column("cluster_by"),
         source="show.cluster_by",
@@ -130,7 +141,7 @@ class TableSpec(InSchemaSpec):
     """Days by which retention may be extended so that streams don't become stale."""
     change_tracking: bool | None = prop("CHANGE_TRACKING", show="change_tracking")
     """Whether changes are kept for streams, which turn it on by themselves."""
-    default_ddl_collation: str | None = parameter(
+    default_ddl_collation: Text | None = parameter(
         "DEFAULT_DDL_COLLATION",
         codec=Collation(),
         check=datatypes.check_collation,
@@ -142,11 +153,11 @@ class TableSpec(InSchemaSpec):
     """The row access policy that says who sees which rows."""
     aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
     """The aggregation policy that says how rows must be grouped."""
-    join_policy: PolicyUse | None = column_policies.JOIN.field()
+    join_policy: JoinPolicyUse | None = column_policies.JOIN.field()
     """The join policy that says when the table must be joined."""
     storage_lifecycle_policy: StorageLifecyclePolicyUse | None = column_policies.STORAGE_LIFECYCLE.field()
     """The storage lifecycle policy that archives or expires rows."""
-    search_optimization: list[Annotated[str, Field(min_length=1, max_length=1024)]] | None = custom(
+    search_optimization: list[Annotated[SqlText, Field(min_length=1, max_length=1024)]] | None = custom(
         alter=_search_optimization.alter,
         observe=_search_optimization.observe,
         source="describe search optimization",
@@ -158,11 +169,11 @@ class TableSpec(InSchemaSpec):
     """Searches to speed up, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column. Empty means the whole table."""
     copy_grants: bool | None = unsupported("a table is never replaced, so that its grants stay: leave it out")
     """Keep privileges when the table is replaced."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
-    dropped_columns: list[Name] | None = _column_items(
+    dropped_columns: list[PartName] | None = _column_items(
         str,
         diff=_column_diff.diff_dropped_columns,
         codec=_DROPPED_COLUMNS_CODEC,

@@ -5,14 +5,15 @@ from __future__ import annotations
 import operator
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 import orjson
 from pydantic import ConfigDict, Field
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import OwnName, PartName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, exactly_one, with_cel_rules
+from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split, split_in_schema
 from freehold.base.identity import Binding
@@ -46,11 +47,13 @@ class ForeignKeyProperties(Model):
         json_schema_extra=with_cel_rules(exactly_one("referencesTableName", "referencesTableRef"))
     )
 
-    references_table_name: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
+    references_table_name: Annotated[str, Names("TABLE", "use", split)] | None = checked(
+        split_in_schema, default=None, min_length=1, max_length=1024
+    )
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
     references_table_ref: Reference | None = ref("Table", resolves_to="references_table_name", qualified=True)
     """The Table, in place of its name."""
-    references_columns: list[Name] = Field(min_length=1, max_length=_MAX_COLUMNS)
+    references_columns: list[PartName] = Field(min_length=1, max_length=_MAX_COLUMNS)
     """The columns of a primary or unique key there, in its order."""
     match: Literal["FULL", "PARTIAL", "SIMPLE"] | None = None
     """What rows with NULL match, for other tools: Snowflake doesn't enforce it, and doesn't show it."""
@@ -145,15 +148,15 @@ class TableConstraintSpec(SnowflakeSpec):
     """A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another way to the
     same: use one of the two."""
 
-    name: Name = object_name()
+    name: OwnName = object_name()
     """Its name as it is stored; the table has one name space for all of them."""
     type: Literal["PRIMARY KEY", "UNIQUE", "FOREIGN KEY"] = object_name()
     """What it is."""
-    table_name: str | None = qualified_name(split_in_schema)
+    table_name: Annotated[str, Names("TABLE", "attachTo", split)] | None = qualified_name(split_in_schema)
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
     table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
     """The Table, in place of its name."""
-    columns: list[Name] = prop(
+    columns: list[PartName] = prop(
         "COLUMNS",
         show="columns",
         codec=_KeyColumnsCodec(),
@@ -172,7 +175,7 @@ class TableConstraintSpec(SnowflakeSpec):
         _diff_properties, codec=_PropertiesCodec(), observe=_observe_rely, source="show.rely"
     )
     """What else is said of it."""
-    comment: str | None = prop(
+    comment: Text | None = prop(
         "COMMENT", show="comment", codec=Comment(), reset=KEEP, recreate_when=operator.ne, max_length=10_000
     )
     """A note for people, given when it is made."""

@@ -8,8 +8,9 @@ from functools import partial
 from itertools import pairwise
 
 from freehold.api.resource import Domain, only_when
+from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.common import column_policies
-from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, PolicyUse, RowAccessPolicyUse
+from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, JoinPolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
 from freehold.snowflake.kinds.tables._columns import DETAIL, observe_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
@@ -24,6 +25,7 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.fields import (
+    TagValues,
     clause,
     comment,
     items,
@@ -92,15 +94,15 @@ class ViewSpec(InSchemaSpec):
     )
     """Whether changes are kept for streams, here and in the tables that it reads. The first stream turns it on by
     itself."""
-    comment: str | None = comment()
+    comment: Text | None = comment()
     """A note for people."""
     row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
     """The row access policy that says who sees which rows."""
     aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
     """The aggregation policy that says how rows must be grouped."""
-    join_policy: PolicyUse | None = column_policies.JOIN.field()
+    join_policy: JoinPolicyUse | None = column_policies.JOIN.field()
     """The join policy that says when the view must be joined."""
-    statement: str = composite_fields.sql_fragment(
+    statement: SqlText = composite_fields.sql_fragment(
         "AS",
         check=lexer.check_query,
         observe=composite_fields.ddl_body("text"),
@@ -114,12 +116,12 @@ class ViewSpec(InSchemaSpec):
     CREATE OR ALTER, which keeps privileges, policies and tags."""
     copy_grants: bool | None = unsupported("a view is never replaced, so that its grants stay: leave it out")
     """Keep privileges when the view is replaced."""
-    data_metric_schedule: str | None = _view_columns.data_metric_schedule_field()
+    data_metric_schedule: Text | None = _view_columns.data_metric_schedule_field()
     """When data metric functions run: 5, 15, 30, 60, 720 or 1440 MINUTE, or USING CRON 0 8 * * * UTC."""
     data_metric_functions: list[_view_columns.DataMetric] | None = _view_columns.data_metric_functions_field()
     """Data metric functions that measure it; those that others have added stay. They take Enterprise Edition, EXECUTE
     DATA METRIC FUNCTION on the account, and a warehouse for the session."""
-    tags: dict[str, str] | None = tags()
+    tags: TagValues | None = tags()
     """Tag values by tag name."""
 
 

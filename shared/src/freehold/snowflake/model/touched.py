@@ -1,0 +1,104 @@
+"""The other objects that a spec names, according to the declarations of its text fields."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+
+from freehold.api.common import ReferenceWithKind
+from freehold.api.model import Model, nested_model
+from freehold.api.text import Declaration, Names, NamesByKey, Position, Verb, declarations
+from freehold.snowflake.model.property import spec_fields
+from freehold.snowflake.model.references import iter_items, with_resolved_names
+
+
+@dataclass(frozen=True, slots=True)
+class TouchedObject:
+    """An object that a spec names.
+
+    Attributes:
+        type: SQL keywords of the object type, such as `WAREHOUSE`.
+        name: Exact name parts, outermost first, without argument types. Containers are missing only if the field
+            allows a partial name, as in `@STAGE/code.zip`.
+        field: Path of the field in the spec, such as `columns[0].sequenceRef`.
+    """
+
+    type: str
+    name: tuple[str, ...]
+    verb: Verb
+    field: str
+
+
+def touched_objects(spec: Model, names: Mapping[str, tuple[str, ...]]) -> tuple[TouchedObject, ...]:
+    """Return the objects that a spec names, in field order.
+
+    The result omits the resource's own object, the account, objects that only SQL text mentions, and names that depend
+    on a reference that is not in `names`.
+
+    Args:
+        names: Name parts of the referenced objects, keyed by `ResourceRef.field`.
+
+    Raises:
+        InvalidName: A name cannot be parsed.
+    """
+    resolved = with_resolved_names(spec, names)
+    return tuple(_in_model(resolved, "", resolved, names))
+
+
+@cache
+def name_attributes(model: type[Model]) -> Mapping[str, str]:
+    """Return the attribute of the name field for each reference field. A reference has that field's declaration."""
+    fixed_kind = {
+        each.attribute: each.property.resolves_to
+        for each in spec_fields(model)
+        if each.property.reference and each.property.resolves_to
+    }
+    return fixed_kind | {
+        attribute: f"{attribute.removesuffix('_ref')}_name"
+        for attribute, info in model.model_fields.items()
+        if issubclass(nested_model(info.annotation) or Model, ReferenceWithKind)
+    }
+
+
+@cache
+def _declaration(model: type[Model], attribute: str, position: Position) -> Declaration | None:
+    return next(iter(declarations(model.model_fields[attribute]).get(position, ())), None)
+
+
+def _in_model(model: Model, prefix: str, spec: Model, names: Mapping[str, tuple[str, ...]]) -> Iterator[TouchedObject]:
+    cls = type(model)
+    items = {
+        attribute: tuple(iter_items(f"{prefix}{cls.model_fields[attribute].alias}", value))
+        for attribute, value in model
+        if value is not None
+    }
+    references = name_attributes(cls)
+    replaced = {name for each, name in references.items() if any(path in names for path, _ in items.get(each, ()))}
+    for attribute in (each for each in items if each not in replaced):
+        for path, value in items[attribute]:
+            if attribute in references:
+                declared = _declaration(cls, references[attribute], "value")
+                if path in names and isinstance(declared, Names) and (object_type := declared.type_in(model)):
+                    yield TouchedObject(object_type, names[path], declared.verb, path)
+            elif isinstance(value, Model):
+                yield from _in_model(value, f"{path}.", spec, names)
+            else:
+                for text_path, text, declared in _strings(cls, attribute, path, value):
+                    if isinstance(declared, Names) and (object_type := declared.type_in(model)):
+                        for name in declared.names_in(text, spec):
+                            yield TouchedObject(object_type, name, declared.verb, text_path)
+
+
+def _strings(
+    model: type[Model], attribute: str, path: str, value: Any
+) -> Iterator[tuple[str, str, Declaration | None]]:
+    """Yield (path, value, declaration) for a scalar, or for each key and value of a map."""
+    declared = _declaration(model, attribute, "value")
+    if not isinstance(value, Mapping):
+        yield path, value, declared
+        return
+    for key, text in value.items():
+        yield f"{path}[{key}]", key, _declaration(model, attribute, "key")
+        yield f"{path}[{key}]", text, declared.keys.get(key) if isinstance(declared, NamesByKey) else declared

@@ -16,19 +16,22 @@ from freehold.catalog.registry import DeclaredKind
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.model.capabilities import ObjectType
-from freehold.snowflake.model.fields import ref
+from freehold.snowflake.model.fields import object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 
 
 class AlphaSpec(SnowflakeSpec):
     """A kind of the account domain."""
 
+    name: str = object_name()
 
-class BetaSpec(SnowflakeSpec):
+
+class BetaSpec(InSchemaSpec):
     """A kind of the schema domain whose parent is Alpha."""
 
+    alpha_name: str | None = None
     alpha_ref: Reference | None = ref("Alpha", resolves_to="alpha_name", parent=True)
 
 

@@ -23,7 +23,6 @@ from freehold.claims.model import (
 )
 from freehold.claims.rules import transfer_claim
 from freehold.claims.store import ClaimStore
-from freehold.snowflake.model.observation import Observation
 
 _FieldValue = OwnershipProof | CreateAttempt | Intent | ScriptProgress | Retention | tuple[str, ...] | None
 
@@ -85,7 +84,7 @@ class ClaimHandle:
     async def record_ownership(
         self,
         origin: Literal["created", "adopted"],
-        observed: Observation,
+        created_on: datetime,
         role: str,
         now: datetime,
         *,
@@ -108,7 +107,7 @@ class ClaimHandle:
         used_force_new = force_new if origin == "created" else previous_force_new
         proof = OwnershipProof(
             how=origin,
-            created_on=observed.created_on,
+            created_on=created_on,
             role=role,
             time=now,
             provider=provider,

@@ -180,7 +180,7 @@ async def record_ownership(
     value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
     now, provider = await client.now(), client.settings.provider
     await handle.record_ownership(
-        origin, observed, client.role, now, provider=provider, force_new=force_new, value_hash=value_hash
+        origin, observed.created_on, client.role, now, provider=provider, force_new=force_new, value_hash=value_hash
     )
 
 

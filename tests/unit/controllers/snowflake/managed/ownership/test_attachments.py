@@ -164,7 +164,7 @@ async def test_claim_records_values_of_create_attempts(claim_handle: ClaimHandle
 async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHandle) -> None:
     observation = observed("OURS")
     assert isinstance(observation, Observation)
-    await claim_handle.record_ownership("created", observation, "R", EARLY, value_hash="a")
+    await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
     assert claim_handle.spec.evidence is not None
     assert claim_handle.spec.evidence.holds == ["a", "b"]
@@ -179,7 +179,7 @@ async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHand
 async def test_only_current_value_is_owned_after_rebind(claim_handle: ClaimHandle, hashes: str) -> None:
     observation = observed("OURS")
     assert isinstance(observation, Observation)
-    await claim_handle.record_ownership("created", observation, "R", EARLY, value_hash="a")
+    await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
     await claim_handle.finish_rebind(hashes)
     assert claim_handle.spec.evidence is not None

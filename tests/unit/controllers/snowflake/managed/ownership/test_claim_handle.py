@@ -7,7 +7,6 @@ import pytest
 from freehold.claims.model import CreateAttempt
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import Conflict
-from freehold.snowflake.model.observation import Observation
 from freehold_controllers.common.claim_handle import ClaimHandle
 from tests.unit.controllers.snowflake.managed.ownership.claim_data import ATTEMPT_WINDOW, EARLY, IDENTITY, LATE
 
@@ -44,7 +43,7 @@ async def test_rejected_attempt_keeps_earlier_attempt_pending(claim_handle: Clai
 async def test_recording_ownership_clears_attempt_and_intent(claim_handle: ClaimHandle, store: ClaimStore) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     await claim_handle.record_intent("DROP", EARLY)
-    await claim_handle.record_ownership("created", Observation({"created_on": LATE}), "R", LATE)
+    await claim_handle.record_ownership("created", LATE, "R", LATE)
     stored = await store.read(IDENTITY.hash)
     assert stored is not None
     assert stored.spec.evidence is not None

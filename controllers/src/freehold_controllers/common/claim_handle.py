@@ -95,6 +95,7 @@ class ClaimHandle:
         """Record proof of ownership, which settles all create attempts and clears the intent.
 
         Args:
+            created_on: Identifies the object instance.
             role: Role that created or adopted the object.
             now: Snowflake's current time.
             provider: ProviderConfig that was used, as `<namespace>/<name>`.

@@ -114,8 +114,7 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
 
 def resource_holder(resource: Object) -> Holder:
     """Return the claim holder that represents a resource."""
-    group = DECLARED_KINDS[resource.kind].resource.path.group
-    return Holder(group=group, kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)
+    return Holder.of(DECLARED_KINDS[resource.kind].resource.path, resource)
 
 
 async def check_admission(

@@ -128,7 +128,7 @@ an internal stage:
   - sql: CREATE STAGE u DIRECTORY = (ENABLE = TRUE REFRESH_ON_CREATE = TRUE)
     error: '999999'
     sqlstate: '99999'
-    text: REFRESH_ON_CREATE is not valid for the directory table of this stage
+    text: REFRESH_ON_CREATE doesn't fit the directory table of this stage
   - {sql: CREATE STAGE u COPY_OPTIONS = (ON_ERROR = CONTINUE), error: '000002', sqlstate: 0A000, text: Unsupported feature 'COPY_OPTIONS'}
   - {sql: CREATE STAGE u COLOUR = 1, error: '001420', sqlstate: '22023', text: invalid property 'COLOUR' for 'STAGE'}
 
@@ -376,11 +376,11 @@ directory tables and private connectivity:
   - sql: CREATE STAGE g URL = 'gcs://b' DIRECTORY = (ENABLE = TRUE AWS_SNS_TOPIC = 'arn:aws:sns:x')
     error: '999999'
     sqlstate: '99999'
-    text: AWS_SNS_TOPIC is not valid for the directory table of this stage
+    text: AWS_SNS_TOPIC doesn't fit the directory table of this stage
   - sql: CREATE STAGE t URL = 's3://b' DIRECTORY = (ENABLE = TRUE NOTIFICATION_INTEGRATION = 'N')
     error: '999999'
     sqlstate: '99999'
-    text: NOTIFICATION_INTEGRATION is not valid for the directory table of this stage
+    text: NOTIFICATION_INTEGRATION doesn't fit the directory table of this stage
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-stage#optional-parameters
 named and inline file formats:

@@ -121,7 +121,7 @@ def _check_directory(context: Context, stage: CatalogObject, directory: Mapping[
         "NOTIFICATION_INTEGRATION": external and storage_of(stage).provider in {"GCS", "AZURE"},
     }
     for name in (name for name in directory if not applicable.get(name, True)):
-        raise errors.unnumbered(f"{name} is not valid for the directory table of this stage.")
+        raise errors.unnumbered(f"{name} doesn't fit the directory table of this stage.")
     notification_integration = directory.get("NOTIFICATION_INTEGRATION")
     if notification_integration is not None:
         context.require_provided("INTEGRATION", (str(notification_integration),))

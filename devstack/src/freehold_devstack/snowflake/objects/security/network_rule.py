@@ -47,7 +47,7 @@ _ALL_MODES = tuple(dict.fromkeys(mode for modes in _MODES_BY_TYPE.values() for m
 _UNRESOLVABLE_MESSAGE = (
     "One or more values might be an unresolvable host name. Verify all hosts are resolvable, or use a wildcard pattern."
 )
-_INVALID_FORMAT_MESSAGE = "One or more values are not valid for the type of the rule."
+_INVALID_FORMAT_MESSAGE = "One or more values are not of the form that the type of the rule has."
 
 _HOST_PATTERN = re.compile(r"(?!-)[a-z0-9*-]+(\.(?!-)[a-z0-9-]+)*\.[a-z]{2,}", re.IGNORECASE)
 _PORT_PATTERN = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")

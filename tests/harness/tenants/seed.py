@@ -83,6 +83,7 @@ SEED = {
 - ANNA's role has the grants of the role script and sees all objects. ANNA also has ACCOUNTADMIN, which some kinds
   require.
 - BERT's role only sees objects on which it has a privilege.
-- CARL is for lockout tests, PAULA for `freehold plan`, and WALTER is the controllers' workload identity.
+- CARL is for lockout tests, NORA for invalid Secrets, and PAULA for `freehold plan`.
+- WALTER is the controllers' workload identity.
 - The ACME accounts provide the sources for the SharedDatabase and SecondaryDatabase samples.
 """

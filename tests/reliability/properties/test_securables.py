@@ -13,7 +13,7 @@ FUTURE_GRANT_TYPES = [
 ]
 
 
-@pytest.mark.parametrize("object_type", FUTURE_GRANT_TYPES, ids=lambda each: each.words)
+@pytest.mark.parametrize("object_type", FUTURE_GRANT_TYPES, ids=lambda each: each.keyword)
 def test_emulator_parses_every_future_grant(object_type: SecurableType) -> None:
     for privilege in object_type.privileges or ("USAGE",):
         parse(f'GRANT {privilege} ON FUTURE {object_type.plural} IN DATABASE "D" TO ROLE "R"', TYPES)

@@ -25,6 +25,9 @@ from typing import Any, Self
 from urllib.parse import unquote, urlsplit
 from urllib.request import getproxies, proxy_bypass
 
+# The connector reads this variable at import. Without it, the connector queries cloud metadata services.
+os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
+
 from snowflake.connector import aio, errors
 
 from freehold.base import redaction, sql
@@ -161,9 +164,6 @@ def _read_token_file(file: Path) -> str:
         problem = "holds no JSON web token"
     raise LoginNotAttempted(f"the workload identity token {file} {problem}", error_class=ErrorClass.TRANSIENT)
 
-
-# Stop the core from querying cloud metadata services. It reads this variable at import time.
-os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 
 # The core logs every request, proxy variable and login response, which may include secrets. Relevant failures are
 # raised as exceptions anyway.

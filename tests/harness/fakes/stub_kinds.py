@@ -15,7 +15,7 @@ from freehold.api.resource import Domain
 from freehold.base import schedules
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding
-from freehold.snowflake.kinds.common.grant_statements import GRANT_STATEMENTS
+from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import ObjectType, Transfer
 from freehold.snowflake.model.fields import checked, prop, ref

@@ -17,7 +17,7 @@ from freehold.claims.store import ClaimStore
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, TruncatedResult
 from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
-from freehold.snowflake.kinds.common import grant_statements
+from freehold.snowflake.kinds.common.grant_rows import matches_securable, show_grants_on
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.capabilities import query_names
@@ -143,8 +143,7 @@ async def overriding_schemas(observer: Observer) -> tuple[str, ...]:
     for schema in sorted({str(row["name"]) for row in schemas} - {"INFORMATION_SCHEMA"}):
         securable = bindings.future_in(plural, bindings.object_part("SCHEMA", database, schema))
         if any(
-            grant_statements.matches_securable(securable, row)
-            for row in await _query_if_visible(observer, grant_statements.show_grants_on(securable))
+            matches_securable(securable, row) for row in await _query_if_visible(observer, show_grants_on(securable))
         ):
             names.append(qualified((database, schema)))
     return tuple(names)

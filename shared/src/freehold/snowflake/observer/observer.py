@@ -19,7 +19,7 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.kinds.common import grant_statements
+from freehold.snowflake.kinds.common.grant_rows import matches_future_type
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row
@@ -193,9 +193,7 @@ async def future_owner(observer: Observer) -> str | None:
         query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)
         with suppress(SnowflakeError):
             if rows := [
-                row
-                for row in await observer.query(query)
-                if grant_statements.matches_future_type(observer.kind.object_type, row)
+                row for row in await observer.query(query) if matches_future_type(observer.kind.object_type, row)
             ]:
                 return next((str(row["grantee_name"]) for row in rows if row["privilege"] == "OWNERSHIP"), None)
     return None

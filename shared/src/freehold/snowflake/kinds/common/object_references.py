@@ -1,16 +1,26 @@
-"""The `objectRef` field, which selects an object of any type through the resource that manages it."""
+"""The `objectRef` and `objectName` fields, which select an object of any type by its resource or by its name."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Generator, Iterator, Mapping
 
 from freehold.api.common import ReferenceWithKind, ResourceRef
 from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import OneOf
+from freehold.base.identifiers import InvalidName, split_in_schema
+from freehold.base.identity import split_arguments
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql import bindings, datatypes
 from freehold.snowflake.sql.bindings import BindingPart
+
+SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
+"""Generator that resolves the securable of a grant. It is driven like `NamePartsResolver`."""
+
+_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
+_TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
+_ROUTINE_SIGNATURE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
 
 TYPES: Mapping[str, str] = {
     "AccountRole": "ROLE", "Alert": "ALERT", "Database": "DATABASE", "DatabaseRole": "DATABASE ROLE",
@@ -65,3 +75,28 @@ def reference_errors(reference: ReferenceWithKind | None, object_type: str | Non
     """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
     if reference and object_type and object_type != TYPES[reference.kind]:
         yield f"spec.{path}objectRef: kind {reference.kind} is no {object_type}: set objectType to {TYPES[reference.kind]}"
+
+
+def parse_object_name(object_type: str, text: str) -> BindingPart:
+    """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
+
+    Raises:
+        InvalidName: The name or an argument type is invalid.
+    """
+    if object_type not in _ROUTINE_TYPES:
+        return bindings.object_part(object_type, *split_in_schema(text))
+    routine = _ROUTINE_SIGNATURE.fullmatch(text)
+    if routine is None:
+        raise InvalidName(f"a {object_type.lower()} is named with its argument types, as in DB.S.F(NUMBER): {text!r}")
+    try:
+        arguments = tuple(map(_normalize_argument, split_arguments(routine[2].strip())))
+    except datatypes.InvalidDataType as error:
+        raise InvalidName(f"{text!r}: {error}") from error
+    return bindings.object_part(object_type, *split_in_schema(routine[1].strip()), arguments=arguments)
+
+
+def _normalize_argument(text: str) -> str:
+    """Normalize an argument type. Data metric functions take `TABLE(...)` arguments."""
+    table = _TABLE_ARGUMENT.fullmatch(text)
+    types = datatypes.signature(split_arguments(table[1]) if table else [text])
+    return f"TABLE({', '.join(types)})" if table else types[0]

@@ -14,7 +14,7 @@ from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import object_references
-from freehold.snowflake.kinds.common.grant_statements import SecurableResolver, parse_object_name
+from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
 from freehold.snowflake.model import fields
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Codec

@@ -9,8 +9,8 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
-from freehold.snowflake.kinds.common import role_assignments
-from freehold.snowflake.kinds.common.role_assignments import grant_option
+from freehold.snowflake.kinds.grants import _assignments
+from freehold.snowflake.kinds.grants._assignments import grant_option
 from freehold.snowflake.model.fields import immutable, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -52,7 +52,7 @@ ACCOUNT_ROLE_ASSIGNMENT = BindingKind(
     namespace="ROLE ASSIGNMENT",
     short_names=("ara",),
     bindings=_bindings,
-    statements=role_assignments.ASSIGNMENT_STATEMENTS,
+    statements=_assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("roleName", "roleRef"),
         exactly_one("toRole", "toRoleRef", "toUser", "toUserRef"),

@@ -17,10 +17,11 @@ from freehold.base.identifiers import InvalidName, split, split_in_database, spl
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common import grant_statements, object_references
-from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects
-from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
-from freehold.snowflake.kinds.common.role_assignments import normalize_type
+from freehold.snowflake.kinds.common import object_references
+from freehold.snowflake.kinds.common.grant_rows import matches_securable, normalize_type, show_grants_on
+from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
+from freehold.snowflake.kinds.grants import _privileges
+from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Transfer
 from freehold.snowflake.model.codecs import Codec, Identifier
 from freehold.snowflake.model.fields import immutable, prop, ref
@@ -187,11 +188,9 @@ def _bindings(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind
 
 def _resolve_securable(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
     if spec.future is not None:
-        return (
-            yield from grant_statements.resolve_objects(bindings.future_in, spec.future, namespace, kinds, "future.")
-        )
+        return (yield from _privileges.resolve_objects(bindings.future_in, spec.future, namespace, kinds, "future."))
     if spec.all is not None:
-        return (yield from grant_statements.resolve_objects(bindings.all_in, spec.all, namespace, kinds, "all."))
+        return (yield from _privileges.resolve_objects(bindings.all_in, spec.all, namespace, kinds, "all."))
     if spec.object_ref is not None:
         return (yield from object_references.resolve(spec.object_ref, namespace, kinds))
     return _parse_object(spec.object_type or "", spec.object_name or "")
@@ -205,17 +204,15 @@ def _parse_object(object_type: str, text: str) -> BindingPart:
         return bindings.object_part(object_type, *parts)
     if object_type in _IN_DATABASE:
         return bindings.object_part(object_type, *split_in_database(text))
-    return grant_statements.parse_object_name(object_type, text)
+    return parse_object_name(object_type, text)
 
 
 def _list_query(binding: Binding) -> ListQuery:
-    return ListQuery(grant_statements.show_grants_on(bindings.parse_ownership(binding)), "privilege", ("OWNERSHIP",))
+    return ListQuery(show_grants_on(bindings.parse_ownership(binding)), "privilege", ("OWNERSHIP",))
 
 
 def _matches(binding: Binding, row: Row) -> bool:
-    return row["privilege"] == "OWNERSHIP" and grant_statements.matches_securable(
-        bindings.parse_ownership(binding), row
-    )
+    return row["privilege"] == "OWNERSHIP" and matches_securable(bindings.parse_ownership(binding), row)
 
 
 def _grant(binding: Binding, spec: GrantOwnershipSpec) -> Sql:
@@ -274,7 +271,7 @@ def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
     if spec.future is not None:
         return (
             "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByOther",
-            *grant_statements.future_grant_warnings(spec.future),
+            *_privileges.future_grant_warnings(spec.future),
         )
     object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""
     message = (

@@ -8,15 +8,16 @@ from typing import Annotated
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
-from freehold.snowflake.kinds.common import grant_statements, object_references
-from freehold.snowflake.kinds.common.grant_fields import (
+from freehold.snowflake.kinds.common import object_references
+from freehold.snowflake.kinds.common.object_references import SecurableResolver
+from freehold.snowflake.kinds.grants import _privileges
+from freehold.snowflake.kinds.grants._fields import (
     PRIVILEGE_RULES,
     GrantSpec,
     OnAccountObject,
     OnSchema,
     OnSchemaObject,
 )
-from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
 from freehold.snowflake.model.fields import immutable, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -43,8 +44,8 @@ class GrantPrivilegesToAccountRoleSpec(GrantSpec):
 def _bindings(spec: GrantPrivilegesToAccountRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     securable = yield from _resolve_securable(spec, namespace, kinds)
     role = yield from resolve_field(spec, "account_role", namespace, kinds)
-    return grant_statements.grant_bindings(
-        grant_statements.desired_privileges(spec, _securable_type(spec)), securable, bindings.object_part("ROLE", *role)
+    return _privileges.grant_bindings(
+        _privileges.desired_privileges(spec, _securable_type(spec)), securable, bindings.object_part("ROLE", *role)
     )
 
 
@@ -56,9 +57,9 @@ def _resolve_securable(
             return (yield from object_references.resolve(selector.object_ref, namespace, kinds, "onAccountObject."))
         return bindings.object_part(selector.object_type, selector.object_name or "")
     if spec.on_schema is not None:
-        return (yield from grant_statements.resolve_schema(spec.on_schema, namespace, kinds))
+        return (yield from _privileges.resolve_schema(spec.on_schema, namespace, kinds))
     if spec.on_schema_object is not None:
-        return (yield from grant_statements.resolve_schema_object(spec.on_schema_object, namespace, kinds))
+        return (yield from _privileges.resolve_schema_object(spec.on_schema_object, namespace, kinds))
     return bindings.ACCOUNT
 
 
@@ -66,13 +67,13 @@ def _securable_type(spec: GrantPrivilegesToAccountRoleSpec) -> str:
     """Return the type of the securable."""
     if spec.on_account_object is not None:
         return spec.on_account_object.object_type
-    return "ACCOUNT" if spec.on_account else grant_statements.selected_type(spec.on_schema_object)
+    return "ACCOUNT" if spec.on_account else _privileges.selected_type(spec.on_schema_object)
 
 
 def _validate(spec: GrantPrivilegesToAccountRoleSpec) -> Iterator[str]:
     if selector := spec.on_account_object:
         yield from object_references.reference_errors(selector.object_ref, selector.object_type, "onAccountObject.")
-    yield from grant_statements.grant_errors(spec, _securable_type(spec))
+    yield from _privileges.grant_errors(spec, _securable_type(spec))
 
 
 GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
@@ -81,7 +82,7 @@ GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
     namespace="GRANT",
     short_names=("gpar",),
     bindings=_bindings,
-    statements=grant_statements.GRANT_STATEMENTS,
+    statements=_privileges.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("accountRole", "accountRoleRef"),
@@ -89,5 +90,5 @@ GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
         Rule("!has(self.onAccount) || self.onAccount", "onAccount is true or left out", "onAccount"),
     ),
     validate=_validate,
-    warnings=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
+    warnings=lambda spec: _privileges.grant_warnings(spec, _securable_type(spec)),
 )

@@ -10,9 +10,9 @@ from freehold.api.resource import Domain, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Name as Named
-from freehold.snowflake.kinds.common import grant_statements
-from freehold.snowflake.kinds.common.grant_fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
-from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
+from freehold.snowflake.kinds.common.object_references import SecurableResolver
+from freehold.snowflake.kinds.grants import _privileges
+from freehold.snowflake.kinds.grants._fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -44,8 +44,8 @@ def _bindings(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Ma
         raise InvalidName("spec.onSchemaObject.inherited.inAccount is for account roles: name the role's database")
     if database != role[0]:
         raise InvalidName(f"a role of database {role[0]!r} has no privileges in database {database!r}")
-    return grant_statements.grant_bindings(
-        grant_statements.desired_privileges(spec, _securable_type(spec)),
+    return _privileges.grant_bindings(
+        _privileges.desired_privileges(spec, _securable_type(spec)),
         securable,
         bindings.object_part("DATABASE ROLE", *role),
     )
@@ -55,20 +55,20 @@ def _resolve_securable(
     spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]
 ) -> SecurableResolver:
     if spec.on_schema is not None:
-        return (yield from grant_statements.resolve_schema(spec.on_schema, namespace, kinds))
+        return (yield from _privileges.resolve_schema(spec.on_schema, namespace, kinds))
     if spec.on_schema_object is not None:
-        return (yield from grant_statements.resolve_schema_object(spec.on_schema_object, namespace, kinds))
+        return (yield from _privileges.resolve_schema_object(spec.on_schema_object, namespace, kinds))
     return bindings.object_part("DATABASE", *(yield from resolve_field(spec, "on_database", namespace, kinds)))
 
 
 def _securable_type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
     """Return the type of the securable."""
     on_database = spec.on_database or spec.on_database_ref
-    return "DATABASE" if on_database else grant_statements.selected_type(spec.on_schema_object)
+    return "DATABASE" if on_database else _privileges.selected_type(spec.on_schema_object)
 
 
 def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
-    yield from grant_statements.grant_errors(spec, _securable_type(spec))
+    yield from _privileges.grant_errors(spec, _securable_type(spec))
     for index, privilege in enumerate(spec.privileges):
         if privilege == "IMPORTED PRIVILEGES":
             yield f"spec.privileges[{index}]: {privilege} can't be granted to a database role: grant it to an account role"
@@ -80,12 +80,12 @@ GRANT_PRIVILEGES_TO_DATABASE_ROLE = BindingKind(
     namespace="GRANT",
     short_names=("gpdr",),
     bindings=_bindings,
-    statements=grant_statements.GRANT_STATEMENTS,
+    statements=_privileges.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("databaseRole", "databaseRoleRef"),
         exactly_one("onDatabase", "onDatabaseRef", "onSchema", "onSchemaObject"),
     ),
     validate=_validate,
-    warnings=lambda spec: grant_statements.grant_warnings(spec, _securable_type(spec)),
+    warnings=lambda spec: _privileges.grant_warnings(spec, _securable_type(spec)),
 )

@@ -11,10 +11,11 @@ from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import printed_forms, split, split_in_database, split_in_schema, split_signature
 from freehold.base.identity import Binding
-from freehold.snowflake.kinds.common import grant_statements
-from freehold.snowflake.kinds.common.grant_fields import PrivilegesSpec
-from freehold.snowflake.kinds.common.grant_statements import SecurableResolver
-from freehold.snowflake.kinds.common.role_assignments import normalize_type, revoke_statement
+from freehold.snowflake.kinds.common.grant_rows import normalize_type
+from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
+from freehold.snowflake.kinds.grants import _privileges
+from freehold.snowflake.kinds.grants._assignments import revoke_statement
+from freehold.snowflake.kinds.grants._fields import PrivilegesSpec
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.fields import immutable, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
@@ -90,7 +91,7 @@ def _securable_type(spec: GrantPrivilegesToShareSpec) -> str:
 def _bindings(spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     securable = yield from _resolve_securable(spec, namespace, kinds)
     share = yield from resolve_field(spec, "share", namespace, kinds)
-    return grant_statements.grant_bindings(spec.privileges, securable, bindings.object_part("SHARE", *share))
+    return _privileges.grant_bindings(spec.privileges, securable, bindings.object_part("SHARE", *share))
 
 
 def _resolve_securable(
@@ -102,7 +103,7 @@ def _resolve_securable(
             "TABLES", bindings.object_part("SCHEMA", *split_in_database(spec.on_all_tables_in_schema))
         )
     if spec.on_function is not None:
-        return grant_statements.parse_object_name(object_type, spec.on_function)
+        return parse_object_name(object_type, spec.on_function)
     return bindings.object_part(
         object_type, *(yield from resolve_field(spec, _FIELD_BY_TYPE[object_type], namespace, kinds))
     )

@@ -7,6 +7,7 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.grant_rows import normalize_type
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import custom
@@ -43,11 +44,6 @@ def revoke_statement(binding: Binding, force: bool) -> Sql:
     """Build the REVOKE statement for a binding. Without `force`, dependent grants block it (RESTRICT is the default)."""
     cascade = sql.keywords(" CASCADE" if force else "")
     return sql.sql("REVOKE {it}{cascade}", it=sql.name_sql(bindings.to_revoke_syntax(binding)), cascade=cascade)
-
-
-def normalize_type(shown: object) -> str:
-    """Convert an object or grantee type from SHOW GRANTS, which uses underscores, to its SQL form."""
-    return str(shown).replace("_", " ")
 
 
 def _assignment_query(binding: Binding) -> ListQuery:

@@ -14,7 +14,7 @@ from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, OneOf, Text
 from freehold.base.identifiers import split, split_in_database, split_signature
 from freehold.snowflake.kinds.common import object_references
-from freehold.snowflake.kinds.common.role_assignments import grant_option
+from freehold.snowflake.kinds.grants._assignments import grant_option
 from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords, plurals

@@ -3,7 +3,7 @@ from __future__ import annotations
 from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Binding
-from freehold.snowflake.kinds.common.role_assignments import normalize_type
+from freehold.snowflake.kinds.common.grant_rows import normalize_type
 from freehold.snowflake.model.capabilities import ListQuery
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings

@@ -5,28 +5,24 @@ Resolves securables, validates privileges, and builds the SHOW GRANTS, GRANT and
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from freehold.api.common import ResourceRef
-from freehold.base import sql
-from freehold.base.identifiers import InvalidName, printed_forms, split_in_schema
-from freehold.base.identity import Binding, Name, split_arguments
+from freehold.base.identifiers import InvalidName, printed_forms
+from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common import inherited_grants, object_references
-from freehold.snowflake.kinds.common.grant_fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
-from freehold.snowflake.kinds.common.role_assignments import grant_statement, normalize_type, revoke_statement
+from freehold.snowflake.kinds.common import object_references
+from freehold.snowflake.kinds.common.grant_rows import matches_securable, normalize_type, show_grants_on
+from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
+from freehold.snowflake.kinds.grants import _inherited
+from freehold.snowflake.kinds.grants._assignments import grant_statement, revoke_statement
+from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import resolve_field
-from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.sql import bindings, datatypes, privileges
+from freehold.snowflake.sql import bindings, privileges
 from freehold.snowflake.sql.bindings import BindingPart
-from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
-
-SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
-"""Generator that resolves the securable of a grant. It is driven like `Parts`."""
+from freehold.snowflake.sql.securables import type_for_plural
 
 _NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
 """Leading keywords of GRANT forms that are not a single privilege.
@@ -40,9 +36,6 @@ _ALL_PRIVILEGES_WARNING = (
     "spec.allPrivileges: GRANT ALL isn't sent, but each privilege granted by itself: one that Snowflake adds after "
     "this release isn't among them"
 )
-_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
-_TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
-_ROUTINE_SIGNATURE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
 
 
 def resolve_schema(selector: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
@@ -99,31 +92,6 @@ def resolve_objects(
     container_type = "SCHEMA" if selector.in_schema or selector.in_schema_ref else "DATABASE"
     container = yield from resolve_field(selector, f"in_{container_type.lower()}", namespace, kinds, path)
     return build(selector.object_type_plural, bindings.object_part(container_type, *container))
-
-
-def parse_object_name(object_type: str, text: str) -> BindingPart:
-    """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
-
-    Raises:
-        InvalidName: The name or an argument type is invalid.
-    """
-    if object_type not in _ROUTINE_TYPES:
-        return bindings.object_part(object_type, *split_in_schema(text))
-    routine = _ROUTINE_SIGNATURE.fullmatch(text)
-    if routine is None:
-        raise InvalidName(f"a {object_type.lower()} is named with its argument types, as in DB.S.F(NUMBER): {text!r}")
-    try:
-        arguments = tuple(map(_normalize_argument, split_arguments(routine[2].strip())))
-    except datatypes.InvalidDataType as error:
-        raise InvalidName(f"{text!r}: {error}") from error
-    return bindings.object_part(object_type, *split_in_schema(routine[1].strip()), arguments=arguments)
-
-
-def _normalize_argument(text: str) -> str:
-    """Normalize an argument type. Data metric functions take `TABLE(...)` arguments."""
-    table = _TABLE_ARGUMENT.fullmatch(text)
-    types = datatypes.signature(split_arguments(table[1]) if table else [text])
-    return f"TABLE({', '.join(types)})" if table else types[0]
 
 
 def selected_type(selector: OnSchemaObject | None) -> str:
@@ -233,29 +201,9 @@ def _accountadmin_message(privilege_list: str) -> str:
     )
 
 
-def show_grants_on(securable: BindingPart) -> Sql:
-    """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a securable."""
-    type_words, *name = securable
-    future, _, container = str(type_words).removeprefix("FUTURE ").rpartition(" IN ")
-    subject = sql.join((sql.keywords(container), *(sql.name_sql(each) for each in name if not isinstance(each, str))))
-    return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=subject)
-
-
-def matches_securable(securable: BindingPart, row: Row) -> bool:
-    """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
-    _, future, rest = str(securable[0]).rpartition("FUTURE ")
-    return not future or matches_future_type(type_for_plural(rest.partition(" IN ")[0]).keyword, row)
-
-
-def matches_future_type(object_type: str, row: Row) -> bool:
-    """Return whether a SHOW FUTURE GRANTS row applies to an object type."""
-    known = SECURABLES.get(object_type)
-    return normalize_type(row["grant_on"]) in (object_type, known.show_name if known else None)
-
-
 def _grant_query(binding: Binding) -> ListQuery:
     if bindings.is_inherited(binding):
-        return inherited_grants.inherited_grant_query(binding)
+        return _inherited.inherited_grant_query(binding)
     grant = bindings.parse_grant(binding)
     return ListQuery(show_grants_on(grant.securable), "grantee_name", _grantee_spellings(grant.grantee))
 
@@ -268,7 +216,7 @@ def _grantee_spellings(grantee: Name) -> tuple[str, ...]:
 def _matches_grant(binding: Binding, row: Row) -> bool:
     """Return whether a row is this grant. An account role and a database role can share a name."""
     if bindings.is_inherited(binding):
-        return inherited_grants.matches_inherited_grant(binding, row)
+        return _inherited.matches_inherited_grant(binding, row)
     grant = bindings.parse_grant(binding)
     # An inherited privilege can only be revoked on the container, so it does not count here.
     return (

@@ -1,0 +1,34 @@
+"""SHOW GRANTS statements and their rows, for the grant kinds and the observer."""
+
+from __future__ import annotations
+
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
+
+
+def normalize_type(shown: object) -> str:
+    """Convert an object or grantee type from SHOW GRANTS, which uses underscores, to its SQL form."""
+    return str(shown).replace("_", " ")
+
+
+def show_grants_on(securable: BindingPart) -> Sql:
+    """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a securable."""
+    type_words, *name = securable
+    future, _, container = str(type_words).removeprefix("FUTURE ").rpartition(" IN ")
+    subject = sql.join((sql.keywords(container), *(sql.name_sql(each) for each in name if not isinstance(each, str))))
+    return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=subject)
+
+
+def matches_securable(securable: BindingPart, row: Row) -> bool:
+    """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
+    _, future, rest = str(securable[0]).rpartition("FUTURE ")
+    return not future or matches_future_type(type_for_plural(rest.partition(" IN ")[0]).keyword, row)
+
+
+def matches_future_type(object_type: str, row: Row) -> bool:
+    """Return whether a SHOW FUTURE GRANTS row applies to an object type."""
+    known = SECURABLES.get(object_type)
+    return normalize_type(row["grant_on"]) in (object_type, known.show_name if known else None)

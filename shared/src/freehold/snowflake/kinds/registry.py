@@ -12,7 +12,7 @@ from pydantic.alias_generators import to_camel
 from freehold.api.model import Model
 from freehold.api.resource import Domain
 from freehold.snowflake import kinds
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import InvalidKind, Kind
 from freehold.snowflake.model.property import SpecField, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -23,10 +23,19 @@ def _discover_kinds() -> Iterator[Kind]:
             yield from (each for each in vars(importlib.import_module(module.name)).values() if isinstance(each, Kind))
 
 
+def check_prerequisites(by_name: Mapping[str, Kind]) -> None:
+    """Raise InvalidKind if a prerequisite names an unknown kind, which a declaration cannot check on its own."""
+    for kind in by_name.values():
+        if kind.prerequisite and kind.prerequisite.kind not in by_name:
+            problem = f"there is no kind {kind.prerequisite.kind!r}. Use one of: {', '.join(by_name)}"
+            raise InvalidKind(f"kind {kind.name}: prerequisite.kind: {problem}.")
+
+
 KINDS: Mapping[str, Kind] = MappingProxyType(
     {kind.name: kind for kind in sorted(_discover_kinds(), key=lambda k: k.name)}
 )
 """Snowflake kinds by name."""
+check_prerequisites(KINDS)
 
 
 def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:

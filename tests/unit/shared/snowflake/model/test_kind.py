@@ -10,7 +10,7 @@ from typing import Any, cast
 
 import pytest
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import Domain
 from freehold.base import sql
 from freehold.base.sql import Sql
@@ -53,7 +53,7 @@ from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import check_drop_lockout, check_update_lockout
-from freehold.snowflake.planner.state import Blocked, ReconcileInput, Update
+from freehold.snowflake.planner.state import ReconcileInput, Update
 from freehold.snowflake.planner.statements import build_alter
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag

@@ -17,6 +17,7 @@ from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import qualified, split, split_in_schema
 from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import attribute, checked, custom, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
@@ -40,6 +41,10 @@ def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql
         name=sql.literal(target.name.text),
         domain=sql.literal(target.object_type),
     )
+
+
+QUERY = Query(DETAIL, references_query)
+"""Lists the policies that are attached to an object."""
 
 
 def column_policy_attribute() -> Any:

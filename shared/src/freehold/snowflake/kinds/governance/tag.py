@@ -17,7 +17,7 @@ from freehold.base.identifiers import split, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
-from freehold.snowflake.model.capabilities import AlterOptions, Detach, DropOptions, ObjectType, Query, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Detach, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Choice, Codec
 from freehold.snowflake.model.fields import comment, diffed, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -308,8 +308,6 @@ def _unset_on_conflict_first(
     return steps
 
 
-_POLICIES = Query(column_policies.DETAIL, column_policies.references_query)
-
 TAG = ObjectKind(
     spec=TagSpec,
     domain=Domain.SCHEMA,
@@ -317,10 +315,10 @@ TAG = ObjectKind(
     # Dropping a tag also removes its values from all objects.
     holds_data=True,
     privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},
-    queries=(_POLICIES,),
+    queries=(column_policies.QUERY,),
     show=ShowOptions(paginated=False),
     alter=AlterOptions(rewrite=_unset_on_conflict_first),
-    drop=DropOptions(detach=Detach(field=_POLICIES_FIELD, query=_POLICIES, plan=_detach_policies)),
+    drop=DropOptions(detach=Detach(field=_POLICIES_FIELD, query=column_policies.QUERY, plan=_detach_policies)),
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("maskingPolicies", "maskingPolicyRefs"),

@@ -278,7 +278,7 @@ TABLE = ObjectKind(
     short_names=("tbl",),
     queries=(
         Query(_columns.DETAIL, _columns.columns_query),
-        Query(column_policies.DETAIL, column_policies.references_query),
+        column_policies.QUERY,
         Query(_search_optimization.DETAIL, _search_optimization.describe),
         *(Query(name, partial(_constraints.show_keys, tokens)) for name, tokens in _constraints.KEY_QUERIES.items()),
     ),

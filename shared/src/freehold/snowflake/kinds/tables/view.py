@@ -153,7 +153,7 @@ VIEW = ObjectKind(
     privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
     queries=(
         Query(DETAIL, Target.describe),
-        Query(column_policies.DETAIL, column_policies.references_query),
+        column_policies.QUERY,
         *_view_columns.DATA_METRIC_QUERIES,
     ),
     status=StatusOptions(

@@ -20,6 +20,7 @@ from freehold.cli.explanation import AdmissionFinding, CheckResult, ExplainReque
 from freehold.kube.client import live_getter
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, Object
+from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
@@ -147,6 +148,18 @@ async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
         ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine", {"name": "NEW"})
     )
     assert result.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
+
+
+def test_custom_kind_is_explained_from_a_file_and_by_short_name(cluster: CliCluster) -> None:
+    path, spec = (
+        CLUSTER_CLASS.resource.path,
+        {"provisioner": "postgresql.cnpg.io", "config": {"pgHBA": ["no"]}, "cnpg": {}},
+    )
+    text = yaml.safe_dump({"kind": path.kind, "metadata": {"name": "c"}, "spec": spec})
+    assert "spec.config.pgHBA[0]" in cluster.run("claims", "explain", "-f", "-", stdin=text).stdout
+    cluster.kube.put(path, "c", spec=spec)
+    ((verdict, why),) = findings(cluster, "pgclass", "c")
+    assert (verdict, why.split(":")[0]) == ("refused", "spec.config.pgHBA[0]")
 
 
 def test_missing_resource_is_reported(cluster: CliCluster) -> None:

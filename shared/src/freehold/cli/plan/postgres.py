@@ -86,7 +86,8 @@ class _PostgresPlanner:
         try:
             first, *others = await self._plan_children(resource)
         except ValidationError as error:
-            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason="; ".join(error_messages(error)))]
+            # The parent is unreadable, and the notes name it.
+            first, others = PlanEntry(resource.key, "", PlanAction.REFUSE, reason="; ".join(error_messages(error))), []
         return [_with_notes(first, notes), *others]
 
     async def _plan_children(self, resource: Object) -> list[PlanEntry]:

@@ -9,6 +9,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from freehold.admission.subject import Policy
 from freehold.api.resource import ResourceType
 from freehold.catalog.prepare import PreparedSpec
 from freehold.kube.client import ResourceGetter
@@ -17,13 +18,19 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.runtime.worker import RetryableError
-from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.prepare import resolve_dependencies, resolve_names
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}
 
-PROVIDER = Object({"kind": "ProviderConfig", "spec": {"account": "ORG-ACC", "authenticationType": "KeyPair"}})
+PROVIDER = Object(
+    {
+        "kind": "ProviderConfig",
+        "metadata": {"name": "default", "namespace": "team"},
+        "spec": {"account": "ORG-ACC", "authenticationType": "KeyPair"},
+    }
+)
 
 
 def _warehouse(name: str, spec: dict[str, Any], *, deleting: bool = False, **status: Any) -> Object:
@@ -224,9 +231,11 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bo
         return PROVIDER if path.kind == "ProviderConfig" else task("root", schema)
 
     managed = ManagedResource.parse(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
+    deps = Mock(Dependencies, getter_for=lambda _key: get, policy=Policy())
     if allowed:
+        await resolve_names(deps, managed)
         assert (await resolve_references(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
         return
     with pytest.raises(ReconcileError) as raised:
-        await resolve_references(managed, "ORG.ACC", get)
+        await resolve_names(deps, managed)
     assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in raised.value.message

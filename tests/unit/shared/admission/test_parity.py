@@ -1,0 +1,353 @@
+"""Tests that the webhook, the reconcilers, `freehold plan` and `freehold claims explain` agree on every check."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+import pytest
+
+from freehold.admission import validate
+from freehold.admission.checks_custom import PROVIDER_KIND
+from freehold.admission.result import AdmissionResult, Outcome, Severity
+from freehold.admission.subject import Policy, Subject
+from freehold.catalog.registry import DECLARED_KINDS
+from freehold.catalog.resolve import resolve_holder
+from freehold.claims.model import Holder
+from freehold.claims.store import ClaimStore
+from freehold.cli.explanation import CheckResult, ExplainRequest, explain_resource
+from freehold.cli.plan import session
+from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.cli.plan.postgres import plan_postgres
+from freehold.kube.conditions import get_conditions
+from freehold.kube.objects import CONFIG_MAPS, Key, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
+from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest
+from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+ALLOWED, DENIED, UNDECIDED = Outcome.ALLOWED, Outcome.DENIED, Outcome.UNDECIDED
+DECLARED = {**DECLARED_KINDS, PROVIDER_KIND.name: PROVIDER_KIND}
+LOGIN = LoginPolicy(SNOWFLAKE_HOSTS)
+POLICY = Policy(login=LOGIN, scripts=ScriptPolicy(enabled=True))
+NO_DATABASES = replace(POLICY, disabled_kinds=frozenset({"Database"}))
+
+Spec = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Case:
+    """A resource `n/x`, and the verdict that all callers must reach.
+
+    Attributes:
+        check: The check that objects or warns. Empty if none does.
+        reason: Reason of the reconciler's condition if the resource is stored regardless. Empty if it is reconciled,
+            and None if the reconciler cannot see the problem.
+        old: Spec that is stored and reconciled first.
+        given: Other resources as (kind, [namespace/]name, spec), which are stored and reconciled first.
+        then: Resources that are replaced after `old` has been reconciled.
+        policy: The installation's flags. The CLI cannot read them, so it is not asked if they differ from `POLICY`.
+        same_text: False if the reconciler has its own message.
+    """
+
+    check: str
+    kind: str
+    spec: Spec
+    outcome: Outcome = DENIED
+    reason: str | None = "ValidationFailed"
+    old: Spec | None = None
+    given: Sequence[tuple[str, str, Spec]] = ()
+    then: Sequence[tuple[str, str, Spec]] = ()
+    policy: Policy = field(default=POLICY)
+    same_text: bool = True
+
+
+CONFIG = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
+IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
+DATABASE = {"name": "X"}
+TASK = {**IN_SCHEMA, "sqlStatement": "SELECT 1"}
+AFTER = {**TASK, "after": [{"ref": {"name": "root"}}]}
+FUNCTION = {**IN_SCHEMA, "returns": "NUMBER", "body": "1", "arguments": [{"name": "A", "type": "NUMBER"}]}
+COLUMNS = [{"name": "A", "type": "NUMBER"}, {"name": "B", "type": "NUMBER"}]
+TABLE = {**IN_SCHEMA, "columns": COLUMNS}
+SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
+STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
+EXPORT = {
+    "from": {"resource": {"kind": "Database", "name": "db"}, "path": ".status.account"},
+    "to": {"kind": "ConfigMap", "name": "c", "key": "k"},
+}
+CLASS: Spec = {"provisioner": "postgresql.cnpg.io", "config": {"postgresVersion": "17"}, "cnpg": {}}
+CLUSTER: Spec = {"class": "standard"}
+APP = {"clusterRef": {"name": "orders"}, "databases": [{"name": "app"}]}
+
+A_DATABASE = [("Database", "db", {"name": "X"})]
+A_CLASS = [("PostgresClusterClass", "standard", CLASS)]
+A_CLUSTER = [*A_CLASS, ("PostgresCluster", "orders", CLUSTER)]
+ONLY_OTHER = [("ProviderConfig", "default", {**CONFIG, "allowedDatabases": ["OTHER"]})]
+INVALID = "InvalidConfiguration"
+
+CASES = {
+    "database": Case("", "Database", DATABASE, ALLOWED, ""),
+    "database update": Case("", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "", old=DATABASE),
+    "task after a sibling": Case("", "Task", AFTER, ALLOWED, "", given=[("Task", "root", {**TASK, "name": "R"})]),
+    "disabled kind": Case(
+        "kind_enabled", "Database", DATABASE, reason=None, policy=NO_DATABASES
+    ),
+    "unknown data type": Case("spec_valid", "Table", {**TABLE, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}),
+    "disabled parent": Case(
+        "references_enabled", "Schema", SCHEMA, reason="NotSupported", policy=NO_DATABASES
+    ),
+    "argument type changed": Case(
+        "signature_unchanged", "FunctionSQL", {**FUNCTION, "arguments": [{"name": "A", "type": "VARCHAR"}]},
+        reason="IdentityChanged", old=FUNCTION, same_text=False,
+    ),
+    "immutable field changed": Case(
+        "recreation_confirmed", "Database", {**DATABASE, "transient": True}, reason="ImmutableField",
+        old={**DATABASE, "transient": False}, same_text=False,
+    ),
+    "invalid name in a field": Case(
+        "fields_renderable", "Warehouse", {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
+    ),
+    "columns reordered": Case(
+        "changes_effective", "Table", {**TABLE, "columns": COLUMNS[::-1]}, ALLOWED, "", old=TABLE
+    ),
+    "lowercase name": Case("spec_warnings", "Database", {"name": "lower"}, ALLOWED, ""),
+    "invalid name": Case(
+        "names_valid", "GrantOwnership", {"objectType": "TABLE", "objectName": "a..b", "accountRole": "OTHER"}
+    ),
+    "excluded database": Case("provider_allows", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER),
+    "comment on an excluded database": Case(
+        "provider_allows", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "DatabaseNotAllowed", old=DATABASE,
+        then=ONLY_OTHER,
+    ),
+    "missing parent": Case("parents_exist", "Schema", SCHEMA, UNDECIDED, "DependencyNotReady"),
+    "task after another schema": Case(
+        "references_in_schema", "Task", AFTER, reason="DependencyNotReady",
+        given=[("Task", "root", {**TASK, "schemaName": "OTHER"})],
+    ),
+    "another account": Case(
+        "account_unchanged", "Database", {**DATABASE, "providerRef": {"name": "other"}}, reason=None, old=DATABASE,
+        given=[("ProviderConfig", "other", CONFIG)],
+    ),
+    "second owner": Case("claims_acquired", "Database", DATABASE, reason="ConflictDetected", given=A_DATABASE),
+    "comment on a second owner": Case(
+        "", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "ConflictDetected", old=DATABASE, given=A_DATABASE
+    ),
+    "foreign host": Case(
+        "login_allowed", "ProviderConfig", {**CONFIG, "host": "example.org"}, reason=None,
+        policy=replace(POLICY, login=LoginPolicy((".example.com",))),
+    ),
+    "privileged provider": Case(
+        "provider_warnings", "ProviderConfig", {**CONFIG, "role": "ACCOUNTADMIN"}, ALLOWED, None
+    ),
+    "statement": Case("spec_warnings", "SQLStatement", STATEMENT, ALLOWED, ""),
+    "destructive statement": Case("spec_valid", "SQLStatement", {"execute": "DROP DATABASE D"}),
+    "forbidden statement": Case(
+        "scripts_allowed", "SQLStatement", STATEMENT,
+        policy=replace(POLICY, scripts=ScriptPolicy.parse("GRANT", "", enabled=True)),
+    ),
+    "statement changed": Case(
+        "update_allowed", "SQLStatement", {"execute": "SELECT 2"}, reason="ImmutableField", old=STATEMENT
+    ),
+    "statement as another role": Case(
+        "provider_allows", "SQLStatement", {**STATEMENT, "useRole": "OTHER"}, reason="RoleNotAllowed"
+    ),
+    "statement moved to a forbidden provider": Case(
+        "provider_allows", "SQLStatement", {**STATEMENT, "providerRef": {"name": "closed", "namespace": "m"}},
+        reason="NamespaceNotAllowed", old=STATEMENT, given=[("ProviderConfig", "m/closed", CONFIG)],
+    ),
+    "export": Case("", "FieldExport", EXPORT, ALLOWED, "", given=A_DATABASE),
+    "export of an unknown kind": Case(
+        "spec_valid", "FieldExport",
+        {**EXPORT, "from": {"resource": {"kind": "None", "name": "x"}, "path": ".status.a"}}
+    ),
+    "class": Case("", "PostgresClusterClass", CLASS, ALLOWED, ""),
+    "invalid class": Case("spec_valid", "PostgresClusterClass", {**CLASS, "config": {"pgHBA": ["no"]}}, reason=INVALID),
+    "cluster": Case("", "PostgresCluster", CLUSTER, ALLOWED, "", given=A_CLASS),
+    "missing class": Case("class_exists", "PostgresCluster", CLUSTER, reason="ClusterClassNotFound", same_text=False),
+    "unreadable class": Case(
+        "parent_usable", "PostgresCluster", CLUSTER, UNDECIDED, INVALID, same_text=False,
+        given=[("PostgresClusterClass", "standard", {**CLASS, "unknown": 1})],
+    ),
+    "older than the class": Case(
+        "cluster_fits_class", "PostgresCluster", {**CLUSTER, "postgresVersion": "16"}, reason=INVALID, given=A_CLASS
+    ),
+    "paused and older than the class": Case(
+        "cluster_fits_class", "PostgresCluster", {**CLUSTER, "postgresVersion": "16", "paused": True}, reason=INVALID,
+        given=A_CLASS,
+    ),
+    "edit of a cluster that is older than its class": Case(
+        "cluster_fits_class", "PostgresCluster", {**CLUSTER, "postgresVersion": "16", "instances": 2}, ALLOWED, INVALID,
+        old={**CLUSTER, "postgresVersion": "16"}, given=A_CLASS,
+    ),
+    "smaller volume": Case(
+        "cluster_update_allowed", "PostgresCluster", {**CLUSTER, "storage": "1Gi"}, reason=None, old=CLUSTER,
+        given=A_CLASS,
+    ),
+    "trusted host": Case(
+        "cluster_warnings", "PostgresCluster", {**CLUSTER, "pgHBA": ["host all all all trust"]}, ALLOWED, "",
+        given=A_CLASS,
+    ),
+    "application": Case("", "PostgresDatabase", APP, ALLOWED, "", given=A_CLUSTER),
+    "reserved database": Case(
+        "spec_valid", "PostgresDatabase", {**APP, "databases": [{"name": "postgres"}]}, reason=INVALID, given=A_CLUSTER
+    ),
+    "foreign cluster": Case(
+        "namespace_allowed", "PostgresDatabase", {**APP, "clusterRef": {"name": "orders", "namespace": "m"}},
+        reason="NamespaceNotAllowed", given=[*A_CLASS, ("PostgresCluster", "m/orders", CLUSTER)],
+    ),
+    "forbidden extension": Case(
+        "extensions_allowed", "PostgresDatabase", {**APP, "databases": [{"name": "app", "extensions": ["dblink"]}]},
+        reason="ExtensionNotAllowed", given=A_CLUSTER, same_text=False,
+    ),
+}  # fmt: skip
+
+
+class Installation:
+    """One API server with the webhook, the CLI and the controllers for the kind of a case."""
+
+    def __init__(self, case: Case) -> None:
+        self.policy = case.policy
+        self.postgres = PostgresWorld() if case.kind.startswith("Postgres") else None
+        self.rig = ReconcilerRig(["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D"])
+        self.kube = self.postgres.api if self.postgres else self.rig.kube
+        self.store = ClaimStore(self.kube, resolve_holder)
+        # The export's key already has its value, because this API server can apply only statuses.
+        export = Holder.of(DECLARED["FieldExport"].resource.path, Object({"metadata": {"name": "x", "namespace": "n"}}))
+        fields = [{"manager": f"freehold-export-{export.label}", "fieldsV1": {"f:data": {"f:k": {}}}}]
+        self.rig.kube.put(CONFIG_MAPS, "c", "n", metadata={"managedFields": fields}, data={"k": ACCOUNT.name})
+
+    async def stored(self, key: Key) -> Object | None:
+        return await self.store.get(DECLARED[key.kind].resource.path, key.namespace, key.name)
+
+    async def apply(self, kind: str, qualified_name: str, spec: Spec) -> Object:
+        """Store a resource without admission, reconcile it and return it."""
+        key, path = _key(kind, qualified_name), DECLARED[kind].resource.path
+        if self.postgres:
+            self.postgres.apply(path, key.name, key.namespace, **spec)
+            await self.postgres.run(20)
+            return self.postgres.get(path, key.name, key.namespace)
+        before = await self.stored(key)
+        metadata = {**before.metadata, "generation": before.generation + 1} if before else {"generation": 1}
+        status = before.status if before else {"account": {"key": "K", "name": "O.B"}} if "account" in spec else {}
+        self.kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), status=status)
+        if kind != PROVIDER_KIND.name:
+            await self._reconcile(key)
+        return await self.kube.get(path, key.name, key.namespace)
+
+    async def _reconcile(self, key: Key) -> None:
+        async with self.rig.client() as client:
+            deps = replace(
+                build_dependencies(self.kube, client, lambda: 0.0, []),
+                sql_policy=self.policy.scripts,
+                disabled=self.policy.disabled_kinds,
+                field_exports=True,
+            )
+            for each in self.rig.claims:
+                deps.claim_index.on_change(None, each)
+            custom = {"SQLStatement": SQLStatementReconciler(deps), "FieldExport": FieldExportReconciler(deps)}
+            with suppress(RetryableError):
+                await (custom.get(key.kind) or ManagedReconciler(deps))(key, 0.0)
+
+    async def review(self, new: Object, old: Object | None) -> AdmissionResult:
+        webhook = AdmissionValidator(
+            self.store,
+            self.store.get,
+            allowed_hosts=(self.policy.login or LOGIN).allowed_hosts,
+            statement_policy=self.policy.scripts,
+            disabled_kinds=self.policy.disabled_kinds,
+        )
+        group = DECLARED[new.kind].resource.path.group
+        return await webhook.review(
+            AdmissionRequest("1", "UPDATE" if old else "CREATE", group, new.kind, new.namespace, "", "", True, new, old)
+        )
+
+    async def plan(self, new: Object) -> Sequence[PlanEntry] | None:
+        """Return the plan for a resource, or None if its kind has no objects to plan."""
+        if self.postgres:
+            return await plan_postgres(self.kube, [new.raw])
+        if new.kind not in KINDS:
+            return None
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(session, "SnowflakeClient", lambda _: self.rig.client())
+            patch.setenv("SNOWFLAKE_USER", "READER")
+            patch.setenv("SNOWFLAKE_PASSWORD", "password")
+            return await session.plan_snowflake(self.kube, [new.raw], LOGIN, prune=False, selector=None)
+
+
+def _key(kind: str, qualified_name: str) -> Key:
+    namespace, _, name = qualified_name.rpartition("/")
+    return Key(kind, (namespace or "n") if DECLARED[kind].resource.path.namespaced else "", name)
+
+
+@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
+    site, kind, key = Installation(case), DECLARED[case.kind], _key(case.kind, "x")
+    for each in (*case.given, *([(case.kind, "x", case.old)] if case.old else []), *case.then):
+        await site.apply(*each)
+    old = await site.stored(key)
+    base = old.raw if old else {"kind": case.kind, "metadata": {"name": key.name, "namespace": key.namespace}}
+    new = Object({**base, "spec": case.spec})
+
+    subject = Subject(kind, new, new.parsed(kind.resource.spec), site.store.get, case.policy).replacing(old)
+    findings = [
+        each for each in await validate.admit(subject, site.store, dry_run=True) if each.severity != Severity.OK
+    ]
+    assert (findings[-1].check if findings else "") == case.check
+    text = findings[-1].message if findings else ""
+
+    result = await site.review(new, old)
+    assert result.outcome is case.outcome
+    assert text in "; ".join((result.message, *result.warnings))
+
+    if case.policy == POLICY:
+        explained = await explain_resource(site.store, ExplainRequest(kind, key.namespace, key.name, case.spec))
+        verdicts = {each.verdict for each in explained.findings}
+        assert (CheckResult.REFUSED in verdicts, explained.accepted) == (
+            case.outcome is DENIED,
+            case.outcome is ALLOWED,
+        )
+        assert text in "; ".join(each.why for each in explained.findings)
+        if (entries := await site.plan(new)) is not None:
+            assert any(each.action is PlanAction.REFUSE for each in entries) is (case.outcome is not ALLOWED)
+            assert text in "; ".join(part for each in entries for part in (each.reason, *each.notes))
+            assert not (case.reason and any(each.action.is_change for each in entries))
+
+    if case.reason is not None:
+        conditions = get_conditions(await site.apply(case.kind, "x", case.spec))
+        failed = {each.reason: each.message for each in conditions if each.status == "False"}
+        if case.reason:
+            assert case.reason in failed, conditions
+            assert (text if case.same_text else "") in failed[case.reason]
+        else:
+            assert [each.status for each in conditions if each.type == "Ready"] == ["True"], failed
+
+
+async def test_unchanged_manifest_gets_the_verdict_of_the_reconciler() -> None:
+    site = Installation(CASES["excluded database"])
+    await site.apply(*ONLY_OTHER[0])
+    # The API server stores defaults that the manifest leaves out.
+    await site.apply("Database", "x", {**DATABASE, "paused": False})
+
+    async def verdict(spec: Spec | None) -> CheckResult:
+        explained = await explain_resource(site.store, ExplainRequest(KINDS["Database"], "n", "x", spec))
+        return explained.findings[-1].verdict
+
+    assert [await verdict(None), await verdict(DATABASE)] == [CheckResult.REFUSED] * 2
+    assert await verdict({**DATABASE, "paused": True}) is CheckResult.NOTE
+
+
+def test_every_check_has_a_case() -> None:
+    listed: list[validate.Check[Any]] = [*validate.SPEC_CHECKS, *validate.REFERENCE_CHECKS, *validate.CLAIM_CHECKS]
+    names = [each.name for each in listed]
+    assert sorted(names) == sorted({each.check for each in CASES.values()} - {""})

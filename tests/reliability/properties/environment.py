@@ -187,7 +187,9 @@ class PropertyEnvironment:
     async def observe(self, kind: Kind, target: Target) -> Observation | None:
         """Observe an object or binding, including all detail queries."""
         tag = QueryTag(kind=kind.name, namespace="", name="", uid="")
-        return await self._deps.snowflake.observe(SETTINGS, kind, target, "deep", tag, details=kind.query_names)
+        return await self._deps.snowflake.observe(
+            SETTINGS, kind, target, "deep", tag, details=[each.name for each in kind.queries]
+        )
 
 
 def _first_problem(conditions: Mapping[str, Mapping[str, str]]) -> str:

@@ -103,7 +103,7 @@ def _build_table(results: Sequence[ScenarioResult]) -> Table:
 def _build_summary(results: Sequence[ScenarioResult], seconds: float) -> dict[str, object]:
     return {
         "kinds": _kind_names(results),
-        "stories": len(results),
+        "scenarios": len(results),
         "killPoints": sum(len({crash.request for crash in each.crashes}) for each in results),
         "runs": sum(each.runs for each in results),
         "missed": sum(each.missed for each in results),

@@ -61,12 +61,12 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
         "seed": seed,
         "cases": stats.cases,
         "statements": stats.statements,
-        "pairsOfSpecs": stats.pairs,
-        "wholeLives": sum(completed),
-        "fewestOfAKind": min(completed),
-        "refusedLives": sum((each.rejected for each in records.values()), Counter[str]()),
+        "specPairs": stats.pairs,
+        "completedLifecycles": sum(completed),
+        "minLifecyclesPerKind": min(completed),
+        "rejectedLifecycles": sum((each.rejected for each in records.values()), Counter[str]()),
         "failures": failures,
-        "processorSeconds": round(time.process_time()),
+        "cpuSeconds": round(time.process_time()),
     }
     _print(json.dumps(summary))
     return not failures and stats.cases >= cases and min(completed) >= (number - first) // 10

@@ -40,7 +40,7 @@ class ExpectedOutcome:
         keeps_ready: True if the Ready condition stays unchanged.
     """
 
-    reason: Reason
+    reason: str
     retry: Literal["soon", "later", "rarely"]
     blocks: bool = False
     keeps_ready: bool = False

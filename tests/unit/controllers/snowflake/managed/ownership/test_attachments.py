@@ -86,7 +86,7 @@ def reconcile_input(
     )
 
 
-def reason(decision: object) -> Reason:
+def reason(decision: object) -> str:
     assert isinstance(decision, Blocked)
     return decision.reason
 

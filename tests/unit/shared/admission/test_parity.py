@@ -100,6 +100,10 @@ CASES = {
     "database": Case("", "Database", DATABASE, ALLOWED, ""),
     "database update": Case("", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "", old=DATABASE),
     "task after a sibling": Case("", "Task", AFTER, ALLOWED, "", given=[("Task", "root", {**TASK, "name": "R"})]),
+    "stream whose source takes its database from a reference": Case(
+        "", "StreamOnTable", {"name": "S", "databaseRef": {"name": "db"}, "schemaName": "PUBLIC", "tableName": "X"},
+        ALLOWED, "", given=[*A_DATABASE, ("Table", "t", {**TABLE, "databaseName": "X"})],
+    ),
     "disabled kind": Case(
         "kind_enabled", "Database", DATABASE, reason=None, policy=NO_DATABASES
     ),

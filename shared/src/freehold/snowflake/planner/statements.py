@@ -34,7 +34,10 @@ def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None =
         InvalidName: A field contains an invalid name.
     """
     for field in kind.fields:
-        if before is None or field.value(spec) != field.value(before):
+        value = field.value(spec)
+        # A name that takes parts from references is incomplete until they are resolved.
+        incomplete = isinstance(value, tuple) and None in value
+        if not incomplete and (before is None or value != field.value(before)):
             create_clause(field, spec)
 
 

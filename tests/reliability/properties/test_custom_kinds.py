@@ -20,7 +20,7 @@ def test_secret_in_column_not_marked_sensitive_is_detected() -> None:
     assert_no_exportable_secret(
         KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"definition": spec["sqlStatement"]}}})
     )
-    with pytest.raises(AssertionError, match="shows a secret"):
+    with pytest.raises(AssertionError, match="leaks a secret"):
         assert_no_exportable_secret(
             KINDS["Task"], Object({"spec": spec, "status": {"showOutput": {"new": spec["sqlStatement"]}}})
         )

@@ -256,7 +256,7 @@ class SnowflakeClient:
         if kind.show.parameters:
             parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
         results, broken = dict[str, tuple[Row, ...]](), ""
-        for name in details:
+        for name in sorted(details):
             try:
                 results[name] = await self._executor.read(settings, kind.build_query(name, target), tag)
             except SnowflakeError as error:

@@ -19,8 +19,8 @@ from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
 from freehold.claims.model import OwnershipProof
 from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
+from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.cli.plan.snowflake import check_admission, overlay_manifests
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object

@@ -7,8 +7,9 @@ from typing import Any
 from freehold.cli import console
 from freehold.cli.manifests import apply_manifest, manifest_namespace
 from freehold.cli.plan.login import LoginResolver
+from freehold.cli.plan.manifests import overlay_manifests
 from freehold.cli.plan.output import PlanEntry
-from freehold.cli.plan.snowflake import SnowflakePlanner, overlay_manifests
+from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient

@@ -15,7 +15,6 @@ from graphlib import CycleError, TopologicalSorter
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
-from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.prepare import PrepareError, prepare_spec
@@ -25,8 +24,8 @@ from freehold.claims.acquire import TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
-from freehold.cli.explanation import CheckResult, explain_change
 from freehold.cli.plan.login import LoginResolver, PlanLogin
+from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.conditions import get_conditions
@@ -103,35 +102,9 @@ def topological_levels(dependencies: Mapping[Key, Iterable[Key]]) -> Iterator[tu
         sorter.done(*ready)
 
 
-def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
-    """Wrap `get` so that the manifests take precedence over stored resources."""
-
-    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
-        return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
-
-    return get_overlaid
-
-
 def resource_holder(resource: Object) -> Holder:
     """Return the claim holder that represents a resource."""
     return Holder.of(DECLARED_KINDS[resource.kind].resource.path, resource)
-
-
-async def check_admission(
-    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
-) -> PlanEntry | None:
-    """Run the admission checks and append their warnings to `notes`.
-
-    Returns:
-        The only entry of a resource that would be denied or not reconciled. None if its objects can be planned.
-    """
-    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored)
-    notes += [each.why for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls]
-    denials = [each.why for each in rows if each.verdict is CheckResult.REFUSED]
-    if not (reasons := denials or [each.why for each in rows if each.stalls]):
-        return None
-    action = PlanAction.REFUSE if denials else PlanAction.NONE
-    return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))
 
 
 MAX_CONCURRENT_RESOURCES = 8

@@ -99,7 +99,7 @@ DESTINATIONS: Mapping[str, Destinations] = MappingProxyType(
         DATABASES.kind: _DATABASE_DESTINATIONS,
     }
 )
-"""By kind."""
+"""CloudNativePG destinations of the spec fields of each PostgreSQL kind."""
 
 
 _BEGIN, _END = "<!-- Written by `make generate`. -->", "<!-- End of what is generated. -->"

@@ -28,13 +28,11 @@ _SCRIPT_PREFIX = "freehold-"
 
 
 class MetricInfo(NamedTuple):
-    """A metric.
+    """A registered metric.
 
     Attributes:
-        name: as it is scraped.
+        name: Name as scraped, including any `_total` suffix.
         type: counter, gauge or histogram.
-        labels: their names.
-        documentation: what it tells.
     """
 
     name: str

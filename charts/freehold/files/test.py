@@ -1,4 +1,4 @@
-"""What `helm test` runs in a pod: is each Deployment available, and does the API server get the webhook's answers?"""
+"""The `helm test` script: checks that all Deployments are available and that the API server reaches the webhook."""
 
 import json
 import os
@@ -10,33 +10,35 @@ from http.client import HTTPSConnection
 from pathlib import Path
 from typing import Any
 
-ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+SERVICE_ACCOUNT_DIR = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
-def ask(method: str, path: str, body: str | None = None) -> Any:
-    """The API server's answer, also where it is a refusal."""
+def api_request(method: str, path: str, body: str | None = None) -> Any:
+    """Send a request to the API server and return its JSON response, even for an error."""
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], int(os.environ["KUBERNETES_SERVICE_PORT"])
-    trust = ssl.create_default_context(cafile=ACCOUNT / "ca.crt")
-    trust.verify_flags &= ~ssl.VERIFY_X509_STRICT  # authorities of older clusters lack extensions that this demands
-    token = (ACCOUNT / "token").read_text()
+    tls_context = ssl.create_default_context(cafile=SERVICE_ACCOUNT_DIR / "ca.crt")
+    tls_context.verify_flags &= (
+        ~ssl.VERIFY_X509_STRICT
+    )  # CAs of older clusters lack extensions that strict mode requires
+    token = (SERVICE_ACCOUNT_DIR / "token").read_text()
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/apply-patch+yaml"}
-    with closing(HTTPSConnection(host, port, context=trust, timeout=60)) as connection:
+    with closing(HTTPSConnection(host, port, context=tls_context, timeout=60)) as connection:
         connection.request(method, path, body, headers)
         return json.load(connection.getresponse())
 
 
-def unavailable(namespace: str, names: list[str]) -> Iterator[str]:
-    """Deployments without all their replicas."""
+def deployment_errors(namespace: str, names: list[str]) -> Iterator[str]:
+    """Yield an error for each Deployment that does not have all its replicas available."""
     for name in names:
-        found = ask("GET", f"/apis/apps/v1/namespaces/{namespace}/deployments/{name}")
-        if found["kind"] == "Status":
-            yield found["message"]
-        elif (available := found["status"].get("availableReplicas", 0)) < found["spec"]["replicas"]:
-            yield f"Deployment {name} has {available} of {found['spec']['replicas']} replicas available."
+        deployment = api_request("GET", f"/apis/apps/v1/namespaces/{namespace}/deployments/{name}")
+        if deployment["kind"] == "Status":
+            yield deployment["message"]
+        elif (available := deployment["status"].get("availableReplicas", 0)) < deployment["spec"]["replicas"]:
+            yield f"Deployment {name} has {available} of {deployment['spec']['replicas']} replicas available."
 
 
-def unheard(namespace: str, name: str) -> Iterator[str]:
-    """Tries, in a dry run, what the schema takes and only the webhook refuses: a host that isn't allowed."""
+def webhook_errors(namespace: str, name: str) -> Iterator[str]:
+    """Yield an error unless the webhook denies a dry run with a disallowed host, which the CRD schema accepts."""
     group = "snowflake.freehold.dev/v1alpha1"
     spec = {
         "account": "HELM-TEST",
@@ -48,15 +50,15 @@ def unheard(namespace: str, name: str) -> Iterator[str]:
     }
     body = json.dumps({"apiVersion": group, "kind": "ProviderConfig", "metadata": {"name": name}, "spec": spec})
     path = f"/apis/{group}/namespaces/{namespace}/providerconfigs/{name}?dryRun=All&fieldManager={name}"
-    said = ask("PATCH", path, body).get("message", "what the webhook refuses was admitted")
-    if 'admission webhook "admission.freehold.dev" denied' not in said:
-        yield f"The API server did not hear from the webhook: {said}."
+    message = api_request("PATCH", path, body).get("message", "what the webhook refuses was admitted")
+    if 'admission webhook "admission.freehold.dev" denied' not in message:
+        yield f"The API server did not hear from the webhook: {message}."
 
 
 if __name__ == "__main__":
-    own_name, admitted_in, *deployments = sys.argv[1:]
-    faults = list(unavailable((ACCOUNT / "namespace").read_text(), deployments))
-    if admitted_in:
-        faults += unheard(admitted_in, own_name)
-    if faults:
-        sys.exit("\n".join([*faults, "`freehold doctor` tells why."]))
+    test_name, admission_namespace, *deployments = sys.argv[1:]
+    errors = list(deployment_errors((SERVICE_ACCOUNT_DIR / "namespace").read_text(), deployments))
+    if admission_namespace:
+        errors += webhook_errors(admission_namespace, test_name)
+    if errors:
+        sys.exit("\n".join([*errors, "`freehold doctor` tells why."]))

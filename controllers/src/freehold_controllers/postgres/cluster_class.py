@@ -20,7 +20,7 @@ from freehold_controllers.postgres.watches import list_class_clusters
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result
 
 VALID, INVALID, DELETING = "Valid", "Invalid", "Deleting"
-"""Phases."""
+"""Values of `status.phase`."""
 
 _MAX_LISTED_CLUSTERS = 5
 """Maximum number of blocking clusters listed in a message."""

@@ -27,12 +27,12 @@ ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253), Con
 
 
 class Reference(Model):
-    """Another resource of Freehold."""
+    """Reference to another Freehold resource."""
 
     name: ObjectName
     """Name of the resource."""
     namespace: ObjectName | None = None
-    """Its namespace; by default that of the referring resource."""
+    """Namespace of the resource. Defaults to the namespace of the referring resource."""
 
 
 class ProviderReference(Model):
@@ -41,24 +41,26 @@ class ProviderReference(Model):
     name: ObjectName = "default"
     """Name of the ProviderConfig."""
     namespace: ObjectName | None = None
-    """Its namespace, which must allow this one; by default that of the resource."""
+    """Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults to the namespace of
+    this resource.
+    """
 
 
 class Condition(Model):
-    """One aspect of the state, in the form of all Kubernetes conditions."""
+    """A standard Kubernetes condition that describes one aspect of the resource's state."""
 
     type: Annotated[str, StringConstraints(max_length=316)]
-    """The aspect, such as Ready."""
+    """Type of the condition, such as Ready."""
     status: Literal["True", "False", "Unknown"]
-    """Whether it holds."""
+    """Status of the condition: True, False or Unknown."""
     reason: Annotated[str, StringConstraints(max_length=1024)]
-    """Why, in one word for programs."""
+    """Machine-readable reason for the last transition."""
     message: Annotated[str, StringConstraints(max_length=32768)]
-    """Why, and what to do next, for people."""
+    """Human-readable details, including any action to take."""
     last_transition_time: datetime
-    """When status was last another one."""
+    """Time at which the status of the condition last changed."""
     observed_generation: int | None = None
-    """The generation of the manifest that it speaks of."""
+    """The metadata.generation that the condition is based on."""
 
 
 UNOBSERVED_GENERATION = -1
@@ -71,11 +73,13 @@ class Status(Model):
     """Status fields shared by all kinds."""
 
     observed_generation: int | None = None
-    """Generation of the spec that the conditions speak of."""
+    """The metadata.generation that the conditions are based on."""
     conditions: list[Condition] | None = Field(
         default=None, json_schema_extra={"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
     )
-    """Ready: the object is as declared. Synced: the last reconcile did what it had to."""
+    """Conditions of the resource. Ready means that the object matches the spec. Synced means that the last reconcile
+    succeeded.
+    """
 
 
 _ATOMIC_MAP: Final[JsonDict] = {"x-kubernetes-map-type": "atomic"}
@@ -86,7 +90,7 @@ class ReferenceWithKind(Reference):
     """Reference to a resource that can be of several kinds."""
 
     kind: str
-    """Its kind."""
+    """Kind of the resource."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +125,7 @@ class SecretKeyReference(Model):
     name: ObjectName
     """Name of the Secret."""
     key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
-    """Key in its data."""
+    """Key in the Secret's data."""
 
     def __str__(self) -> str:
         return f"Secret {self.name}, key {self.key}"

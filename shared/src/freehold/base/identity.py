@@ -56,7 +56,7 @@ class Name:
             _check_argument(argument)
 
     def __str__(self) -> str:
-        """`"DB"."S"."F"(NUMBER, VARCHAR)`."""
+        """Return the quoted name, such as `"DB"."S"."F"(NUMBER, VARCHAR)`."""
         name = qualified(self.parts)
         return name if self.arguments is None else f"{name}({', '.join(self.arguments)})"
 

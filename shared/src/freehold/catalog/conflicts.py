@@ -10,14 +10,14 @@ from freehold.claims.model import Claim, Holder
 
 
 class OwnerDetail(StrEnum):
-    """How much of an owner is told to others."""
+    """Amount of information that a conflict message reveals about the owner."""
 
     FULL = "full"
-    """Kind, namespace and name."""
+    """Reveal the owner's kind, namespace and name."""
     NAMESPACE = "namespace"
     """Reveal the owner's kind, namespace and name within its own namespace, and only its kind elsewhere."""
     NONE = "none"
-    """That there is one."""
+    """Reveal only that the object has an owner."""
 
 
 def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:

@@ -17,12 +17,12 @@ from freehold.kube.objects import Key, Object
 
 
 class Account(Model):
-    """The account that an object lives in."""
+    """Account that contains the object."""
 
     key: str
-    """CURRENT_REGION() and CURRENT_ACCOUNT() as the server printed them, joined by a dot."""
+    """Unique key of the account. For Snowflake, CURRENT_REGION() and CURRENT_ACCOUNT() joined by a dot."""
     name: str
-    """ORGANIZATION.ACCOUNT, for people."""
+    """Display name of the account. For Snowflake, ORGANIZATION.ACCOUNT."""
 
 
 class ClaimedIdentity(Model):
@@ -30,9 +30,9 @@ class ClaimedIdentity(Model):
 
     account: Account
     namespace_class: str
-    """Name space that the object's name lives in, for example DATABASE."""
+    """Class of objects among which the name is unique, such as DATABASE."""
     fqn: str
-    """The fully-qualified name."""
+    """Fully qualified name of the object."""
 
     @property
     def identity(self) -> Identity:
@@ -43,18 +43,19 @@ class Holder(Model):
     """The resource that holds the claim."""
 
     group: str
-    """Its API group."""
+    """API group of the holder."""
     kind: str
-    """Its kind."""
+    """Kind of the holder."""
     namespace: str
-    """Its namespace."""
+    """Namespace of the holder."""
     name: str
-    """Its name."""
+    """Name of the holder."""
     uid: str
-    """For information: a resource that was deleted and applied again is the same holder."""
+    """UID of the holder. Informational only: a resource that is deleted and applied again is the same holder."""
     since: datetime | None = None
-    """API server's time of the last change of holder; absent while the first holder is the only one so far, whose
-    time is the claim's creationTimestamp."""
+    """Time at which the holder last changed, on the API server's clock. Unset for the first holder, whose time is the
+    Claim's creationTimestamp.
+    """
 
     @classmethod
     def of(cls, path: ResourceType, resource: Object) -> Holder:
@@ -92,25 +93,31 @@ class OwnershipProof(Model):
     """Proof of ownership. Without it, the object is never altered or dropped."""
 
     how: Literal["created", "adopted"]
-    """Whether Freehold made it, or took over one that was there."""
+    """Whether Freehold created the object or adopted an existing one."""
     created_on: datetime
-    """The object's created_on in Snowflake, which tells this incarnation from any other."""
+    """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name."""
     role: str
-    """Role that created or adopted it; of an object of Kubernetes' own, the field manager."""
+    """Role that created or adopted the object. For a Kubernetes object, the field manager."""
     time: datetime
-    """When that was, by Snowflake's clock, or the API server's."""
+    """Time of the creation or adoption, on the clock of Snowflake or the API server."""
     provider: str | None = None
-    """The ProviderConfig that allowed it, as namespace/name: by that one, and in that role, the object may be dropped
-    whatever it allows by then."""
+    """ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always be dropped with
+    this ProviderConfig and role, even if the allowlists have changed since.
+    """
     uid: str | None = None
-    """uid of an object of Kubernetes' own, or oid of one in PostgreSQL, which tells this incarnation from any other."""
+    """UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects that had the same
+    name.
+    """
     force_new: str | None = None
-    """The annotation freehold.dev/force-new of the resource that it was created for: an order that is carried out."""
+    """Value of the resource's freehold.dev/force-new annotation when the object was created. Marks that request as
+    completed.
+    """
     holds: list[str] | None = None
-    """Hashes of what is in a slot by our doing, the later in place of the earlier. Where Snowflake doesn't tell when
-    a slot was filled, they tell what is ours from what others have put there."""
+    """Hashes of the values that Freehold set in a binding, where a later value replaces an earlier one. They
+    distinguish Freehold's values from external changes if Snowflake does not report when the binding was set.
+    """
     statements: tuple[str, ...] | None = None
-    """Hashes of the statements that were run, where the resource stands for their effect."""
+    """Hashes of the executed statements, for a resource that manages the effect of statements."""
 
 
 class CreateAttempt(Model):
@@ -119,39 +126,43 @@ class CreateAttempt(Model):
     """
 
     attempt: int
-    """Number of the latest attempt, from 1."""
+    """Number of the latest attempt, starting at 1."""
     since: datetime | None = None
-    """Snowflake's time of the oldest attempt whose outcome is unknown; absent when none is."""
+    """Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all outcomes are known."""
     until: datetime | None = None
-    """Snowflake's time by which the latest of these has had its effect, if any: what is made later is another's."""
+    """Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's clock. An object
+    created later was not created by them.
+    """
     outcome: Literal["sent", "refused", "done"]
-    """Of the latest attempt; `sent` means unknown."""
+    """Outcome of the latest attempt. `sent` means that it is unknown."""
     holds: list[str] | None = None
-    """Hashes of what attempts whose outcome is unknown put into a slot."""
+    """Hashes of the values that attempts with an unknown outcome may have set in a binding."""
 
 
 class Intent(Model):
     """A destructive statement that is about to be sent."""
 
     statement: Literal["DROP", "REVOKE", "RECREATE"]
-    """What it is; RECREATE is a DROP that another CREATE follows."""
+    """Type of the statement. RECREATE is a DROP followed by a CREATE."""
     created_on: datetime
-    """The incarnation that it is meant for."""
+    """The created_on time of the object that the statement targets."""
 
 
 class ScriptProgress(Model):
     """Progress of a multi-statement script. Written before each statement, so that none is resent blindly."""
 
     purpose: Literal["execute", "update", "revert"]
-    """Which field of the manifest the text is from."""
+    """Spec field that contains the script."""
     done: tuple[str, ...] = ()
-    """Hashes of those that have run."""
+    """Hashes of the completed statements."""
     sent: str | None = None
-    """Hash of the next one, which was sent and whose outcome is unknown; absent when none is."""
+    """Hash of the statement that was sent and has an unknown outcome. Unset if there is none."""
     since: datetime | None = None
-    """API server's time at which that was sent."""
+    """Time at which that statement was sent, on the API server's clock."""
     telling: bool = False
-    """Whether a look right before that has shown that its effect wasn't there, so that another look tells."""
+    """True if the statement's effect was observed to be absent just before it was sent, so that another observation can
+    determine the outcome.
+    """
 
 
 class Retention(Model):
@@ -160,33 +171,34 @@ class Retention(Model):
     """
 
     uid: str
-    """Of the resource that said it; it counts for no other."""
+    """UID of the resource that the settings came from. They apply only to that resource."""
     generation: int | None = None
-    """Latest generation of the spec that was seen to list the object; absent once that is on its way out."""
+    """Latest generation of the spec that listed the object. Unset once the object is being removed."""
     deletion_policy: Literal["Delete", "Retain"] | None = None
-    """What becomes of the object; absent for the default."""
+    """Whether the object is deleted or retained. Unset for the default."""
 
 
 class ClaimSpec(Model):
-    """Who owns one object in Snowflake or PostgreSQL. Written by Freehold alone."""
+    """Records which resource owns an object in Snowflake or PostgreSQL. Only Freehold writes Claims."""
 
     identity: ClaimedIdentity
-    """The object."""
+    """The claimed object."""
     holder: Holder
-    """Its owner."""
+    """The resource that owns the object."""
     evidence: OwnershipProof | None = None
-    """How it came to be ours; absent until it was created or adopted."""
+    """Proof of ownership. Unset until the object is created or adopted."""
     mark: CreateAttempt | None = None
-    """The latest attempt to create it."""
+    """The latest attempt to create the object."""
     intent: Intent | None = None
-    """A destructive statement under way."""
+    """A destructive statement that is in progress."""
     progress: ScriptProgress | None = None
-    """Statements that are run one by one; absent when all have been."""
+    """Progress of statements that are run one at a time. Unset once all have completed."""
     listing: Retention | None = None
-    """What becomes of a database in PostgreSQL once its holder no longer lists it."""
+    """Retention settings for a PostgreSQL database, used once its holder no longer lists it."""
     suspended: tuple[str, ...] | None = None
-    """Quoted names of what was suspended for a change and is to run again, whatever comes of that; absent when nothing
-    is. Written before the first of them is suspended."""
+    """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
+    Written before the first one is suspended. Unset if there are none.
+    """
 
     @property
     def in_flight(self) -> bool:

@@ -74,7 +74,7 @@ def list_(
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """List claims: whose resource owns which object."""
+    """List claims, showing which resource owns which object."""
     holder_kind = parse_kind(kind).name if kind else None
 
     def matches(spec: ClaimSpec) -> bool:
@@ -109,7 +109,7 @@ def show(
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Show one claim whole, and whether it still binds."""
+    """Show the details of a claim and whether it is still in effect."""
     entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
     if output is OutputFormat.JSON:
         console.print_json(entry.to_json())
@@ -127,7 +127,7 @@ def explain(
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Explain why a resource is refused, or would be: what admission checks, on live reads. Nothing is written."""
+    """Explain why a resource is or would be denied. Runs the admission checks without changing anything."""
     if file is not None and kind is None:
         requests = _requests_from_file(file)
     elif file is None and kind is not None and name is not None:
@@ -157,7 +157,7 @@ def release(
     force: Annotated[bool, typer.Option("--force", help="Even though its holder lives, or may.")] = False,
     context: ContextOption = None,
 ) -> None:
-    """Release a claim whose holder is gone. The object stays as it is, and is nobody's: the next owner adopts it."""
+    """Release a claim whose holder no longer exists. The object is not changed, and its next owner must adopt it."""
     entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
     if entry.liveness is not Liveness.FREE and not force:
         raise console.fail(_format_release_denial(entry))

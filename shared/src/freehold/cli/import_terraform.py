@@ -224,7 +224,7 @@ def import_terraform(
         bool, typer.Option("--addresses", help="Print the converted resources' addresses, for `terraform state rm`.")
     ] = False,
 ) -> None:
-    """Convert a Terraform or OpenTofu state to manifests that adopt its objects. Exits with 1 if any is skipped."""
+    """Convert a Terraform or OpenTofu state to manifests that adopt its objects. Exits with 1 if any are skipped."""
     state_instances, skipped = _read_state(state), 0
     for instance, name in zip(state_instances, resource_names(state_instances), strict=True):
         try:

@@ -9,7 +9,7 @@ from freehold.snowflake.model.kind import Kind
 
 
 def kinds() -> None:
-    """List the kinds: what they are called, what contains them, who runs them."""
+    """List the Snowflake kinds with their short names, object types, scopes and controllers."""
     rows = [
         (
             kind.name,

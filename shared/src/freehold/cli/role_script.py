@@ -29,7 +29,7 @@ def role_script(
     ] = None,
     warehouse: Annotated[str | None, typer.Option(help="The warehouse of the ProviderConfig.")] = None,
 ) -> None:
-    """Print the script that makes the role which Freehold works as, with the least privileges that do."""
+    """Print SQL that creates a least-privilege role for Freehold."""
     try:
         role_name = validate_name(role)
         databases = [split(each)[0] for each in database or ()]

@@ -39,7 +39,7 @@ def whoowns(
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Tell whose resource owns an object, in every account and class that has one of that name."""
+    """Show which resource owns an object. Searches all accounts and object classes by default."""
     query = parse_object_query(name, account, namespace_class)
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:

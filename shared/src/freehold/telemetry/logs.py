@@ -17,7 +17,7 @@ from pythonjsonlogger.orjson import OrjsonFormatter
 
 
 class Format(StrEnum):
-    """Of the records."""
+    """Output format of log records."""
 
     JSON = "json"
     TEXT = "text"

@@ -22,7 +22,7 @@ from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READ
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 
 POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
-"""Conditions."""
+"""Condition types."""
 
 
 async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
@@ -160,7 +160,7 @@ def _schedule_status(live: Object) -> ScheduleStatus:
 
 
 REQUESTS_DONE = "RequestsDone"
-"""Condition."""
+"""Condition type."""
 
 _OPERATION_EVENTS = {
     RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG restarts the servers, one by one"),

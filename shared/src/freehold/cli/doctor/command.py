@@ -44,9 +44,9 @@ def doctor(
     output: console.OutputOption = console.OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Check a live installation, and say what to do about whatever is wrong.
+    """Check a running installation and suggest a fix for each problem.
 
-    Nothing is changed. Exits with 1 when a check finds an error, and with 2 when no installation can be reached.
+    Makes no changes. Exits with 1 if a check finds an error, and with 2 if no installation can be reached.
     """
     checks: Mapping[str, Check] = {
         "deployments": check_deployments,

@@ -172,10 +172,12 @@ def plan(
     ] = DEFAULT_ALLOWED_HOSTS,
     context: ContextOption = None,
 ) -> None:
-    """Tell what applying manifests would create, alter, reset, adopt or drop, and what is refused.
+    """Show what applying manifests would create, alter, reset, adopt or drop, and what would be denied.
 
-    Only reads, from the cluster and, for Snowflake's kinds, from the account: a role that sees the objects is enough.
-    Exits with 0 when there is nothing to do, 2 when there is, and 1 when something is refused or can't be told.
+    Only reads from the cluster and, for Snowflake kinds, from the account. A role that can see the objects is
+    sufficient.
+
+    Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
     """
     try:
         manifests = load_manifests(files, PROVIDER_CONFIG, *(CUSTOM_KINDS[kind].resource for kind in _POSTGRES_KINDS))

@@ -89,7 +89,7 @@ class PlanEntry:
     manifest: Mapping[str, Any] | None = None
 
     def to_json(self) -> dict[str, Any]:
-        """For programs."""
+        """Return the explanation in the format of `--output json`."""
         return {
             "kind": self.resource.kind,
             "namespace": self.resource.namespace,

@@ -42,249 +42,259 @@ class PoolerStatus(AtomicStatus):
     """Status of the connection poolers."""
 
     enabled: bool
-    """Whether there are any."""
+    """Whether any pooler is enabled."""
     read_write_enabled: bool = False
-    """Whether there is one to the primary."""
+    """Whether the pooler for the primary is enabled."""
     read_only_enabled: bool = False
-    """Whether there is one to the standbys; there is none without standbys."""
+    """Whether the pooler for the standbys is enabled. Always false without standbys."""
 
 
 class RoleOwner(AtomicStatus):
-    """The PostgresDatabase that a role belongs to."""
+    """The PostgresDatabase that owns a role."""
 
     namespace: str
-    """Its namespace."""
+    """Namespace of the PostgresDatabase."""
     name: str
-    """Its name."""
+    """Name of the PostgresDatabase."""
     uid: str
-    """Its uid."""
+    """UID of the PostgresDatabase."""
 
 
 class RoleConflict(AtomicStatus):
-    """A role that another PostgresDatabase has already."""
+    """A request for a role that another PostgresDatabase owns."""
 
     role: str
-    """The role."""
+    """Name of the role."""
     claimed_by: RoleOwner
-    """Whose it is."""
+    """The PostgresDatabase that owns the role."""
     attempted_by: RoleOwner
-    """Who asks for it."""
+    """The PostgresDatabase that requested the role."""
 
 
 class ManagedRolesStatus(AtomicStatus):
     """Status of the roles of all PostgresDatabases on the cluster."""
 
     reconciled: list[str] | None = None
-    """Roles that are as declared."""
+    """Roles that match their declaration."""
     pending: list[str] | None = None
-    """Roles that are being made or dropped."""
+    """Roles that are being created or dropped."""
     failed: dict[str, str] | None = None
-    """Roles that can't be, with the reason. They concern their own PostgresDatabase alone."""
+    """Error message for each role that failed to reconcile. A failure affects only the role's own PostgresDatabase."""
     role_owners: dict[str, RoleOwner] | None = None
-    """Whose role is whose."""
+    """The PostgresDatabase that owns each role, keyed by role name."""
     conflicts: list[RoleConflict] | None = None
-    """Roles that more than one asks for."""
+    """Roles requested by more than one PostgresDatabase."""
 
 
 class ClusterResources(AtomicStatus):
-    """What applications need to connect."""
+    """References to the connection details of the cluster."""
 
     config_map_ref: LocalReference | None = None
-    """ConfigMap with the endpoints."""
+    """ConfigMap with the cluster's endpoints."""
     super_user_secret_ref: KeySelector | None = None
-    """Secret with the superuser's password."""
+    """Secret key with the superuser password."""
 
 
 class ScheduleStatus(AtomicStatus):
     """Status of a backup schedule."""
 
     enabled: bool
-    """Whether they are taken."""
+    """Whether the schedule is active."""
     last_schedule_time: datetime | None = None
-    """When the last one was due."""
+    """Time at which the last backup was scheduled."""
     next_schedule_time: datetime | None = None
-    """When the next one is due."""
+    """Time at which the next backup is scheduled."""
 
 
 class BackupStatus(AtomicStatus):
-    """Backups."""
+    """Status of the backup schedules."""
 
     volume_snapshot: ScheduleStatus | None = None
-    """Snapshots of volumes."""
+    """Schedule of volume snapshot backups."""
     object_store: ScheduleStatus | None = None
-    """Backups in object storage."""
+    """Schedule of backups to object storage."""
 
 
 class RestoreSource(AtomicStatus):
     """Source of a restored cluster."""
 
     volume_snapshot: str | None = None
-    """The VolumeSnapshot of the data."""
+    """Name of the VolumeSnapshot of the data volume."""
     object_storage: str | None = None
-    """The server whose archive was read."""
+    """Name of the server whose archive was restored."""
     cluster: str | None = None
-    """The PostgresCluster that was copied."""
+    """Name of the PostgresCluster that was cloned."""
     requested_recovery_target: RecoveryTarget | None = None
-    """Where recovery was to stop."""
+    """Point at which recovery was requested to stop."""
 
 
 class CredentialSweep(AtomicStatus):
     """Progress of removing the passwords of restored roles."""
 
     completed: bool = False
-    """Whether all have."""
+    """Whether the passwords of all restored roles have been removed."""
     cluster_uid: str | None = None
-    """uid of the CloudNativePG Cluster that was swept."""
+    """UID of the CloudNativePG Cluster in which the passwords were removed."""
 
 
 class RestoreStatus(AtomicStatus):
     """Status of a cluster that was restored from a backup or cloned."""
 
     source: RestoreSource
-    """What it was made from."""
+    """Source of the restored data."""
     credential_sweep: CredentialSweep = CredentialSweep()
-    """How far its old roles have lost their passwords."""
+    """Progress of removing the passwords of restored roles."""
 
 
 class ProvisionerWrite(AtomicStatus):
     """The last change to the CloudNativePG Cluster."""
 
     generation: int
-    """Generation of the CloudNativePG Cluster since."""
+    """Generation of the CloudNativePG Cluster after the change."""
     time: datetime
-    """When it was made."""
+    """Time of the change."""
     answered: bool = False
-    """Whether CloudNativePG has been seen at work since."""
+    """Whether CloudNativePG has been observed acting on the change."""
     settled: bool = False
-    """Whether it has been seen to be through with it."""
+    """Whether CloudNativePG has been observed to finish applying the change."""
     digest: str = ""
-    """Of what is asked for, roles apart."""
+    """Hash of the requested configuration, excluding roles."""
     phase: str = ""
-    """What CloudNativePG was doing when it was made."""
+    """Phase of the CloudNativePG Cluster at the time of the change."""
 
 
 class MajorUpgradeStatus(AtomicStatus):
-    """An upgrade to another major version."""
+    """Status of a major version upgrade."""
 
     phase: Literal["Held", "Upgrading", "Completed", "Failed"]
-    """How far it is."""
+    """Phase of the upgrade. Held means that the upgrade is blocked."""
     source_pg_version: str
-    """Major version that it began with."""
+    """Major version before the upgrade."""
     target_pg_version: str
-    """Major version that it leads to."""
+    """Major version after the upgrade."""
     started_at: datetime | None = None
-    """When it began."""
+    """Time at which the upgrade started."""
     completed_at: datetime | None = None
-    """When it was done."""
+    """Time at which the upgrade completed."""
 
 
 class PostgresClusterStatus(PhasedStatus):
-    """What is known of the cluster.
+    """Observed state of the cluster.
 
-    Its conditions beside Ready: Available (the database can be used, as CloudNativePG says) and Converged (it is as
-    declared).
+    In addition to Ready, the conditions include Available (CloudNativePG reports a healthy primary) and Converged (the
+    cluster matches the spec).
     """
 
     last_transition_time: datetime | None = None
-    """When it last began to be made ready."""
+    """Time at which the cluster last started provisioning or left the Ready phase."""
     provisioner_ref: ObjectReference | None = None
-    """The CloudNativePG Cluster."""
+    """Reference to the CloudNativePG Cluster."""
     provisioner_write: ProvisionerWrite | None = None
-    """The last change of what it is asked for: whether it is healthy since can't be told at once."""
+    """The last change to the CloudNativePG Cluster. It is tracked because CloudNativePG reports the effect of a change
+    with a delay.
+    """
     connection_pooler_status: PoolerStatus | None = None
-    """Connection poolers."""
+    """Status of the connection poolers."""
     managed_roles_status: ManagedRolesStatus | None = None
-    """Roles."""
+    """Status of the roles of all PostgresDatabases on the cluster."""
     resources: ClusterResources | None = None
-    """What applications need to connect."""
+    """References to the connection details of the cluster."""
     backup_status: BackupStatus | None = None
-    """Backups."""
+    """Status of the backup schedules."""
     restore: RestoreStatus | None = None
-    """What it was made from."""
+    """Restore status. Set only if the cluster was created with bootstrapFrom."""
     instances: int | None = None
-    """Servers that there are."""
+    """Current number of instances."""
     ready_instances: int | None = None
-    """Servers that are ready."""
+    """Number of ready instances."""
     current_primary: str | None = None
-    """Pod of the primary."""
+    """Name of the primary's pod."""
     current_pg_version: str | None = None
-    """Major version that the data has."""
+    """PostgreSQL major version of the data."""
     postgres_major_upgrade_status: list[MajorUpgradeStatus] | None = None
-    """Upgrades to other major versions."""
+    """History of the last 10 major version upgrades, oldest first."""
 
 
 class ClusterMonitoring(Model):
     """Prometheus scraping for a cluster. Unset fields are inherited from the class."""
 
     postgresql_metrics: bool | None = None
-    """Whether the servers are."""
+    """Whether Prometheus scrapes the PostgreSQL instances. Defaults to the value in the class."""
     connection_pooler_metrics: bool | None = None
-    """Whether the connection poolers are."""
+    """Whether Prometheus scrapes the connection poolers. Defaults to the value in the class."""
     custom_queries_config_map: Annotated[list[KeySelector], Field(max_length=100)] | None = None
-    """Keys of ConfigMaps with further queries for metrics, as CloudNativePG reads them."""
+    """ConfigMap keys that contain additional metrics queries in CloudNativePG format."""
 
 
 class ClusterPasswordConfig(Model):
     """Reference to a user-provided superuser password."""
 
     superuser_external_secret_ref: LocalReference
-    """Secret with the keys username (postgres) and password, and the label cnpg.io/reload=true."""
+    """Secret with the superuser password. It must have the keys username (set to postgres) and password, and the label
+    cnpg.io/reload=true.
+    """
 
 
 class MajorUpgrade(Model):
-    """Upgrades to another major version."""
+    """Settings for major version upgrades."""
 
     allow: bool = False
-    """Whether a postgresVersion with the next major version is acted upon. All servers stop meanwhile."""
+    """Allows an upgrade when postgresVersion is set to the next major version. All instances are stopped during the
+    upgrade. Defaults to false.
+    """
     strategy: Literal["pgUpgrade"] = "pgUpgrade"
-    """How it is done: by pg_upgrade, in place."""
+    """Upgrade method. The only value is pgUpgrade, which runs pg_upgrade in place."""
 
 
 class AllowedAdoption(Model):
-    """What PostgresDatabases of another namespace may adopt."""
+    """Databases and roles that PostgresDatabases in another namespace may adopt."""
 
     namespace: ObjectName
-    """The namespace."""
+    """Namespace of the PostgresDatabases."""
     databases: Annotated[list[ShortText], Field(max_length=100)] | None = None
-    """Databases, with all their data."""
+    """Databases that may be adopted, including all their data."""
     roles: Annotated[list[Annotated[RoleName, Content.TEXT]], Field(max_length=300)] | None = None
-    """Roles, with all that they own or were granted, in whichever database."""
+    """Roles that may be adopted, including their objects and privileges in every database."""
 
 
 class PostgresClusterSpec(ClusterSettings):
-    """A PostgreSQL cluster. What it doesn't set is its class's to say; an empty list or map means that there is none,
-    whatever the class has."""
+    """A PostgreSQL cluster. Unset fields are inherited from the class. An empty list or map overrides the value in the
+    class.
+    """
 
     class_: ObjectName = immutable(required=True, alias="class")
-    """PostgresClusterClass that it belongs to."""
+    """Name of the PostgresClusterClass."""
     cluster_deletion_policy: Literal["Delete", "Retain"] = "Retain"
-    """What becomes of the servers and their data when the resource is deleted."""
+    """Whether the instances and their data are deleted or retained when the resource is deleted. Defaults to Retain."""
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
-    """What to do with a CloudNativePG Cluster of the same name that isn't ours: take it over, or leave it alone and say
-    so. One that this resource has left behind comes back by itself, unless bootstrapFrom is set."""
+    """Action when an unmanaged CloudNativePG Cluster with the same name exists: adopt takes it over, and fail-if-exists
+    (the default) reports an error. A Cluster that this resource retained earlier is reclaimed automatically, unless
+    bootstrapFrom is set.
+    """
     monitoring: ClusterMonitoring | None = None
-    """What is scraped by Prometheus."""
+    """Prometheus scraping. Unset fields are inherited from the class."""
     bootstrap_from: BootstrapFrom | None = immutable()
-    """What the cluster is made from, in place of nothing."""
+    """Source of the cluster's initial data. By default the cluster starts empty."""
     password_config: ClusterPasswordConfig | None = immutable()
-    """A password for the superuser in place of a generated one."""
+    """User-provided superuser password. By default a password is generated."""
     postgres_major_upgrade_config: MajorUpgrade | None = None
-    """Upgrades to another major version."""
+    """Settings for major version upgrades."""
     allowed_namespaces: Annotated[list[ObjectName], Field(max_length=1000)] | None = None
-    """Namespaces beside its own whose PostgresDatabases may use it. "*" means all."""
+    """Other namespaces whose PostgresDatabases may use this cluster. "*" allows all namespaces."""
     allowed_extensions: Annotated[list[Annotated[Extension, Content.TEXT]], Field(max_length=100)] | None = None
-    """Extensions that PostgresDatabases may have the superuser install, beside PostgreSQL's own trusted ones and
-    pg_stat_statements."""
+    """Additional extensions that PostgresDatabases may request. They are installed by the superuser. PostgreSQL's
+    trusted extensions and pg_stat_statements are always allowed.
+    """
     allowed_adoptions: Annotated[list[AllowedAdoption], Field(max_length=100)] | None = None
-    """What PostgresDatabases of other namespaces may adopt. By default nothing."""
+    """Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may adopt nothing."""
     hibernated: bool = False
-    """Whether the servers are stopped. Their volumes stay."""
+    """Stops all instances and keeps their volumes. Defaults to false."""
     paused: bool = False
-    """Change nothing until this is false again."""
+    """Pauses reconciliation. No changes are made while this is true."""
     tls: Opaque | None = unsupported("certificates are CloudNativePG's own, and renewed by it; leave tls out")
-    """Further names in the server's certificate."""
+    """Additional names for the server certificate."""
     blue_green: Opaque | None = unsupported("upgrades are done in place: set postgresMajorUpgradeConfig.allow")
-    """Upgrades by way of a second cluster."""
+    """Blue/green upgrades through a second cluster."""
 
 
 def allows_namespace(spec: PostgresClusterSpec, cluster_namespace: str, namespace: str) -> bool:

@@ -33,81 +33,82 @@ class VolumeSnapshotConfig(Model):
     """Settings for volume snapshot backups."""
 
     class_name: ObjectName | None = None
-    """VolumeSnapshotClass of the data; by default the storage driver's own."""
+    """VolumeSnapshotClass for the data volume. Defaults to the storage driver's default class."""
     wal_class_name: ObjectName | None = None
-    """VolumeSnapshotClass of the volumes for the write-ahead log; by default that of the data."""
+    """VolumeSnapshotClass for the write-ahead log (WAL) volume. Defaults to className."""
     snapshot_owner_reference: Literal["none", "cluster"] = "none"
-    """Whether snapshots go with the cluster, or outlive it."""
+    """Owner of the snapshots. With cluster, they are deleted with the cluster. With none (the default), they are kept.
+    """
     online: bool = True
-    """Whether snapshots are taken while the server runs."""
+    """Whether snapshots are taken while the instance is running. Defaults to true."""
     labels: StringMap | None = None
-    """Labels of the snapshots."""
+    """Labels added to the snapshots."""
     annotations: StringMap | None = None
-    """Annotations of the snapshots."""
+    """Annotations added to the snapshots."""
 
 
 class S3Credentials(Model):
     """Credentials for S3-compatible object storage."""
 
     access_key_id: KeySelector
-    """The access key's id."""
+    """Secret key that contains the access key ID."""
     secret_access_key: KeySelector
-    """The access key itself."""
+    """Secret key that contains the secret access key."""
 
 
 class WalArchive(Model):
-    """How the write-ahead log is stored."""
+    """Settings for the write-ahead log (WAL) archive."""
 
     compression: Literal["gzip", "bzip2", "snappy"] | None = None
-    """How it is compressed. By default not."""
+    """Compression algorithm for WAL files. By default they are not compressed."""
     encryption: Literal["AES256", "aws:kms"] | None = None
-    """How the storage encrypts it. By default as the bucket says."""
+    """Server-side encryption for WAL files. Defaults to the bucket's setting."""
 
 
 class BarmanObjectStore(Model):
     """S3-compatible object storage, accessed through CloudNativePG's Barman Cloud plugin."""
 
     destination_path: ShortText
-    """Where backups lie, as s3://bucket/path. Each cluster has the folder namespace/name below it."""
+    """Location of the backups, in the form s3://bucket/path. Each cluster uses the subfolder namespace/name."""
     endpoint_url: ShortText | None = Field(default=None, alias="endpointURL")
-    """URL of the storage; by default that of AWS."""
+    """Endpoint URL of the object storage. Defaults to AWS S3."""
     s3_credentials: S3Credentials
-    """Keys for it, from Secrets in each cluster's own namespace."""
+    """Credentials for the object storage. The Secrets are read from each cluster's namespace."""
     wal: WalArchive | None = None
-    """How the write-ahead log is stored."""
+    """Settings for the write-ahead log (WAL) archive."""
     retention_policy: Annotated[Text, StringConstraints(pattern=r"^[1-9][0-9]*d$", max_length=8)] | None = None
-    """How long backups are kept, as `30d`. By default for ever."""
+    """Retention period of backups in days, for example `30d`. By default backups are kept forever."""
 
 
 class BackupStorage(Model):
     """Backup destinations. If both are set, each run takes two backups."""
 
     target: Literal["primary", "prefer-standby"] = "prefer-standby"
-    """Which server backups are taken from."""
+    """Instance from which backups are taken. Defaults to prefer-standby."""
     volume_snapshot: VolumeSnapshotConfig | None = None
-    """Snapshots of volumes: fast, but without the log nothing between two of them can be had back."""
+    """Volume snapshot backups. They are fast, but do not allow point-in-time recovery without a WAL archive."""
     barman_object_store: BarmanObjectStore | None = None
-    """Object storage: any moment since the first backup can be had back."""
+    """Backups to object storage. They allow recovery to any point in time after the first backup."""
 
 
 class MetricsConfig(Model):
     """Prometheus scrape annotations on pods."""
 
     enabled: bool = False
-    """Whether there are."""
+    """Adds Prometheus scrape annotations to the pods. Defaults to false."""
 
 
 class ClassMonitoring(Model):
-    """What is scraped by Prometheus."""
+    """Prometheus scraping for clusters of this class."""
 
     postgresql_metrics: MetricsConfig | None = None
-    """The servers, at port 9187."""
+    """Scraping of the PostgreSQL instances on port 9187."""
     connection_pooler_metrics: MetricsConfig | None = None
-    """The connection poolers, at port 9127."""
+    """Scraping of the connection poolers on port 9127."""
 
 
 class ClassConfig(ClusterSettings):
-    """Settings that clusters may override."""
+    """Default settings, which clusters may override."""
 
     model_config = settings_model_config(
         Rule(
@@ -125,63 +126,71 @@ class ClassConfig(ClusterSettings):
     )
 
     instances: int = Field(default=1, ge=1, le=10)
-    """Number of servers: one primary, the others its standbys."""
+    """Number of PostgreSQL instances, from 1 to 10. One is the primary and the rest are standbys. Defaults to 1."""
     storage: Annotated[Quantity, Content.TEXT] = "50Gi"
-    """Size of each server's volume."""
+    """Size of each instance's data volume. Defaults to 50Gi."""
     postgres_version: Version = "18"
-    """Version of PostgreSQL: `17` for its latest minor release, or `17.6`. Clusters can't have an older one."""
+    """PostgreSQL version, either a major version such as `17` (latest minor release) or an exact one such as `17.6`.
+    Clusters cannot use an older version. Defaults to `18`.
+    """
     monitoring: ClassMonitoring | None = None
-    """What is scraped by Prometheus."""
+    """Prometheus scraping for clusters of this class."""
 
 
 class PoolerConfig(Model):
     """Configuration of the PgBouncer connection poolers."""
 
     instances: int = Field(default=3, ge=1, le=10)
-    """Number of poolers of each sort."""
+    """Number of PgBouncer pods in each pooler, from 1 to 10. Defaults to 3."""
     mode: Literal["session", "transaction"] = "transaction"
-    """How long a client keeps its connection to the server. CloudNativePG has no mode statement."""
+    """Pool mode, which determines how long a client keeps a server connection. Defaults to transaction. CloudNativePG
+    does not support statement mode.
+    """
     config: StringMap | None = None
-    """Parameters of PgBouncer, of those that CloudNativePG takes."""
+    """PgBouncer parameters. Only those supported by CloudNativePG are allowed."""
 
 
 class CnpgConfig(Model):
     """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
 
     primary_update_method: Literal["restart", "switchover"] = "restart"
-    """How the primary is updated: restarted, or after a standby has taken over, which needs one."""
+    """Method for updating the primary: restart (the default) restarts it in place, and switchover first promotes a
+    standby. switchover requires at least two instances.
+    """
     connection_pooler: PoolerConfig | None = None
-    """How connection poolers are set up. Needed by clusters that have any."""
+    """Configuration of the connection poolers. Required if a cluster enables poolers."""
     backup: BackupStorage | None = None
-    """Where backups go. Needed by clusters that take any."""
+    """Backup destinations. Required if a cluster enables backups."""
     storage_class: ObjectName | None = None
-    """StorageClass of the volumes; by default the installation's default."""
+    """StorageClass of the data volumes. Defaults to the default StorageClass."""
     wal_storage_class: ObjectName | None = None
-    """StorageClass of the volumes for the write-ahead log; by default the installation's default."""
+    """StorageClass of the write-ahead log (WAL) volumes. Defaults to the default StorageClass."""
     affinity: Affinity | None = None
-    """Nodes for the servers, and how far these keep from one another."""
+    """Node selection and pod anti-affinity for the instances."""
     topology_spread_constraints: Annotated[list[TopologySpread], Field(max_length=20)] | None = None
-    """How evenly servers are spread."""
+    """Constraints on spreading the instances across topology domains."""
 
 
 class PostgresClusterClassSpec(Model):
-    """What clusters of this class are like, as long as they don't say otherwise, and how they are run."""
+    """Default settings and provisioner configuration for PostgresClusters."""
 
     provisioner: Literal["postgresql.cnpg.io"] = immutable(required=True)
-    """What runs the clusters: postgresql.cnpg.io, which is CloudNativePG."""
+    """Operator that runs the clusters. The only value is postgresql.cnpg.io (CloudNativePG)."""
     config: ClassConfig = immutable(default=ClassConfig())
-    """Settings that clusters may override. Clusters rely on them; make another class for others."""
+    """Default settings, which clusters may override. Existing clusters depend on them, so create a new class to use
+    other defaults.
+    """
     cnpg: CnpgConfig | None = None
-    """How CloudNativePG runs the clusters."""
+    """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
     tls: Opaque | None = unsupported("certificates are CloudNativePG's own, and renewed by it; leave tls out")
-    """Where certificates come from."""
+    """Source of the server certificates."""
 
 
 class PostgresClusterClassStatus(PhasedStatus):
-    """Whether the class can be used, and whether it is."""
+    """Observed state of the class."""
 
     clusters: int | None = None
-    """How many PostgresClusters are of this class. It isn't let go before there are none."""
+    """Number of PostgresClusters that use this class. Deletion is blocked until it is 0."""
 
 
 def _validate(spec: PostgresClusterClassSpec) -> tuple[str, ...]:

@@ -33,17 +33,17 @@ Opaque = Annotated[
 
 
 class LocalReference(Model):
-    """Something in the same namespace."""
+    """Reference to an object in the same namespace."""
 
     name: ObjectName
-    """Its name."""
+    """Name of the object."""
 
 
 class KeySelector(LocalReference):
-    """A key of a Secret or ConfigMap in the same namespace."""
+    """Reference to a key of a Secret or ConfigMap in the same namespace."""
 
     key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
-    """Key in its data."""
+    """Key in the object's data."""
 
 
 class AtomicStatus(Model):
@@ -59,22 +59,22 @@ class ObjectReference(AtomicStatus):
     """Reference to an object that Freehold created."""
 
     api_version: str
-    """Its API version."""
+    """API version of the object."""
     kind: str
-    """Its kind."""
+    """Kind of the object."""
     name: str
-    """Its name, in the same namespace."""
+    """Name of the object."""
     uid: str
-    """Its uid, by which it is known to be ours."""
+    """UID of the object, which identifies it as managed by this resource."""
 
 
 class PhasedStatus(Status):
     """Status fields shared by the PostgreSQL kinds."""
 
     phase: str | None = None
-    """Where it stands, in one word."""
+    """One-word summary of the resource's state."""
     converged_generation: int | None = None
-    """Generation of the spec that was brought about in full."""
+    """Most recent generation of the spec that was fully applied."""
 
 
 PHASE = PrinterColumn("PHASE", ".status.phase")

@@ -38,48 +38,50 @@ from freehold.postgres.api.common import (
 
 
 class RoleStatus(AtomicStatus):
-    """A role that the cluster is asked for."""
+    """A role requested from the cluster."""
 
     name: str
-    """The role."""
+    """Name of the role."""
     secret_ref: LocalReference | None = None
-    """Secret with its password."""
+    """Secret with the role's password."""
     exists: bool
-    """Whether it is wanted, or to be dropped."""
+    """True if the role should exist, false if it should be dropped."""
 
 
 class DatabaseStatus(AtomicStatus):
-    """What is known of a database."""
+    """Observed state of one database."""
 
     name: str
-    """The database."""
+    """Name of the database."""
     ready: bool
-    """Whether it is as declared."""
+    """Whether the database matches the spec."""
     message: str | None = None
-    """What it lacks, for people."""
+    """Reason the database is not ready."""
     deletion_policy: Literal["Delete", "Retain"] | None = None
-    """Its deletionPolicy, for people. Once the spec no longer lists it, the one in its claim counts."""
+    """The database's deletionPolicy, for information only. After the database is removed from the spec, the policy
+    recorded in its claim applies.
+    """
     database_ref: ObjectReference | None = None
-    """The CloudNativePG Database whose privileges have been given."""
+    """Reference to the CloudNativePG Database. Set once the privileges have been granted."""
     admin_user_secret_ref: KeySelector | None = None
-    """Secret with the owner's password."""
+    """Secret key with the password of the owner role."""
     rw_user_secret_ref: KeySelector | None = None
-    """Secret with the password of the role for applications."""
+    """Secret key with the password of the read-write role."""
     ro_user_secret_ref: KeySelector | None = None
-    """Secret with the password of the role that only reads."""
+    """Secret key with the password of the read-only role."""
     config_map_ref: LocalReference | None = None
-    """ConfigMap with what applications need to connect."""
+    """ConfigMap with the connection details."""
     roles: list[RoleStatus] | None = None
-    """Roles that the cluster is asked for."""
+    """Roles requested from the cluster."""
 
 
 class PostgresDatabaseStatus(PhasedStatus):
-    """What is known of the databases."""
+    """Observed state of the databases."""
 
     last_transition_time: datetime | None = None
-    """When they last began to be made ready."""
+    """Time at which the resource last started provisioning or left the Ready phase."""
     databases: list[DatabaseStatus] | None = Field(default=None, json_schema_extra=list_map_keys("name"))
-    """Each of them."""
+    """Status of each database."""
 
 
 DATABASE_CLASS, ROLE_CLASS = "DATABASE", "ROLE"
@@ -109,11 +111,11 @@ class DatabasePasswordConfig(Model):
     )
 
     external_admin_secret_ref: LocalReference
-    """Secret of the owner."""
+    """Secret with the password of the owner role."""
     external_rw_secret_ref: LocalReference = Field(alias="externalRWSecretRef")
-    """Secret of the role for applications."""
+    """Secret with the password of the read-write role."""
     external_ro_secret_ref: LocalReference | None = Field(default=None, alias="externalROSecretRef")
-    """Secret of the role that only reads, where there is one; by default its password is generated."""
+    """Secret with the password of the read-only role. Requires readOnlyRole. By default the password is generated."""
 
 
 class DatabaseMonitoring(Model):
@@ -123,7 +125,7 @@ class DatabaseMonitoring(Model):
         "list them in monitoring.customQueriesConfigMap of the PostgresCluster, with target_databases naming this one",
         max_length=100,
     )
-    """Keys of ConfigMaps with further queries for metrics."""
+    """ConfigMap keys that contain additional metrics queries."""
 
 
 def _locale_provider_rule(field: str, provider: str) -> Rule:
@@ -135,7 +137,7 @@ def _locale_provider_rule(field: str, provider: str) -> Rule:
 
 
 class DatabaseDefinition(Model):
-    """A database."""
+    """A database and its roles."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
@@ -164,67 +166,74 @@ class DatabaseDefinition(Model):
     )
 
     name: Annotated[str, StringConstraints(pattern="^[a-z][a-z0-9]*$", min_length=1, max_length=30), Content.OWN_NAME]
-    """Name of the database. Objects are named after it, too: it has small letters and digits alone."""
+    """Name of the database, up to 30 characters. It is also used in Kubernetes object names, so it must start with a
+    lowercase letter and contain only lowercase letters and digits.
+    """
     deletion_policy: Literal["Delete", "Retain"] | None = None
-    """What becomes of the database and its roles when the resource is deleted, or no longer lists it. By default
-    Delete, but Retain for a database that was adopted."""
+    """Whether the database and its roles are dropped or retained when the resource is deleted or no longer lists the
+    database. Defaults to Delete, or to Retain for an adopted database.
+    """
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
-    """What to do with a database or role of the same name that isn't ours: take it over, or leave it alone and say
-    so. A cluster in another namespace must list it in allowedAdoptions."""
+    """Action when an unmanaged database or role with the same name exists: adopt takes it over, and fail-if-exists (the
+    default) reports an error. A cluster in another namespace must list the database or role in allowedAdoptions.
+    """
     admin_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
-    """Role that owns the database; by default the database's name with _admin."""
+    """Name of the role that owns the database. Defaults to the database name followed by _admin."""
     rw_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
-    """Role for applications, which reads and writes; by default the database's name with _rw."""
+    """Name of the read-write role for applications. Defaults to the database name followed by _rw."""
     read_only_role: bool = False
-    """Whether there is a role that only reads."""
+    """Creates a read-only role. Defaults to false."""
     ro_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
-    """Its name; by default the database's name with _ro."""
+    """Name of the read-only role. Defaults to the database name followed by _ro."""
     schemas: Annotated[list[Annotated[SchemaName, Content.OWN_NAME]], Field(max_length=50)] | None = None
-    """Schemas beside public that the roles may use. One that is taken out stays in the database."""
+    """Schemas that the roles may use in addition to public. Removing a schema from the list does not drop it."""
     extensions: Annotated[list[Annotated[Extension, Names("EXTENSION", "use")]], Field(max_length=100)] | None = None
-    """Extensions: PostgreSQL's own trusted ones, pg_stat_statements, and the cluster's allowedExtensions.
-    One that is taken out is dropped."""
+    """Extensions to install. Allowed are PostgreSQL's trusted extensions, pg_stat_statements and the cluster's
+    allowedExtensions. Removing an extension from the list drops it.
+    """
     template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
-    """Database that it is made from: one with isTemplate, or another of this resource's; by default template0."""
+    """Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults to template0."""
     encoding: ShortText | None = immutable()
-    """Encoding of its characters."""
+    """Character set encoding (ENCODING)."""
     locale: ShortText | None = immutable()
-    """Locale of its texts."""
+    """Default locale for collation and character classification (LOCALE)."""
     locale_provider: ShortText | None = immutable()
-    """What provides the locale: libc, icu or builtin."""
+    """Locale provider: libc, icu or builtin."""
     locale_collate: ShortText | None = immutable()
-    """Order of its texts (LC_COLLATE)."""
+    """Collation order (LC_COLLATE)."""
     locale_c_type: ShortText | None = immutable()
-    """Classes of its characters (LC_CTYPE)."""
+    """Character classification (LC_CTYPE)."""
     icu_locale: ShortText | None = immutable()
-    """Locale with localeProvider icu."""
+    """ICU locale. Requires localeProvider icu."""
     icu_rules: ShortText | None = immutable()
-    """Further rules of order with localeProvider icu."""
+    """Additional ICU collation rules. Requires localeProvider icu."""
     builtin_locale: ShortText | None = immutable()
-    """Locale with localeProvider builtin."""
+    """Locale of the builtin provider. Requires localeProvider builtin."""
     collation_version: ShortText | None = immutable()
-    """Version of the order that is written into the database."""
+    """Collation version stored with the database (COLLATION_VERSION)."""
     is_template: bool | None = None
-    """Whether everybody who may create databases may copy it."""
+    """Whether any user who can create databases may copy this database."""
     allow_connections: bool | None = None
-    """Whether anybody may connect. A new database is closed once its privileges are given."""
+    """Whether the database accepts connections. If false, a new database accepts connections until its privileges are
+    granted.
+    """
     connection_limit: int | None = Field(default=None, ge=-1)
-    """Most connections at once; -1 for any number."""
+    """Maximum number of concurrent connections. -1 means no limit."""
     tablespace: Annotated[ShortString, Names("TABLESPACE", "use")] | None = None
-    """Tablespace of its tables."""
+    """Default tablespace of the database."""
     password_config: DatabasePasswordConfig | None = immutable()
-    """Passwords in place of generated ones."""
+    """User-provided passwords for the roles. By default passwords are generated."""
     monitoring: DatabaseMonitoring | None = None
-    """What is measured of it."""
+    """Metrics settings for the database."""
 
     @property
     def admin_role(self) -> str:
-        """The role that owns it."""
+        """Name of the owner role."""
         return self.admin_role_name or f"{self.name}_admin"
 
     @property
     def rw_role(self) -> str:
-        """The role for applications."""
+        """Name of the read-write role."""
         return self.rw_role_name or f"{self.name}_rw"
 
     @property
@@ -240,17 +249,20 @@ class DatabaseDefinition(Model):
 
 
 class PostgresDatabaseSpec(Model):
-    """Databases on a PostgresCluster, each with a role that owns it, one for applications, and what these need to
-    connect."""
+    """Databases on a PostgresCluster. Each has an owner role, a read-write role for applications, password Secrets and
+    a ConfigMap with connection details.
+    """
 
     cluster_ref: Reference = immutable(required=True)
-    """The PostgresCluster. One in another namespace must allow this one."""
+    """The PostgresCluster that hosts the databases. A cluster in another namespace must list this namespace in
+    allowedNamespaces.
+    """
     databases: Annotated[list[DatabaseDefinition], Field(min_length=1, max_length=10)] = Field(
         json_schema_extra=list_map_keys("name")
     )
-    """The databases."""
+    """Databases to manage, from 1 to 10."""
     paused: bool = False
-    """Change nothing until this is false again."""
+    """Pauses reconciliation. No changes are made while this is true."""
 
 
 def referenced_cluster(spec: PostgresDatabaseSpec, namespace: str) -> ResourceRef:

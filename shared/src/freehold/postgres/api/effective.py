@@ -45,12 +45,12 @@ class EffectiveSpec:
 
     @property
     def instances(self) -> int:
-        """Number of servers."""
+        """Number of instances."""
         return self.settings.instances or 1
 
     @property
     def version(self) -> str:
-        """Version of PostgreSQL."""
+        """PostgreSQL version."""
         return self.settings.postgres_version or self.class_version
 
     @property

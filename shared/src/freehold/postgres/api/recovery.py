@@ -31,7 +31,7 @@ _TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
 
 
 class RecoveryTarget(Model):
-    """Where recovery stops."""
+    """Point at which recovery stops."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
@@ -52,12 +52,13 @@ class RecoveryTarget(Model):
     )
 
     type: Literal["time", "lsn", "xid", "name", "immediate"]
-    """What value is: a time (RFC 3339), a position in the log, a transaction's number, a restore point's name, or
-    nothing: as soon as the data is consistent."""
+    """Type of the target: time (RFC 3339 timestamp), lsn (WAL location), xid (transaction ID), name (restore point) or
+    immediate (as soon as the data is consistent).
+    """
     value: Annotated[Text, StringConstraints(max_length=64)] | None = None
-    """Where to stop."""
+    """The target, in the format that type requires. Must be omitted for immediate."""
     exclusive: bool | None = None
-    """Whether to stop right before it instead of right after."""
+    """Stops just before the target instead of just after it."""
 
     @property
     def postgres_value(self) -> str:
@@ -80,18 +81,19 @@ class ArchivedServer(Model):
         StringConstraints(pattern="^[A-Za-z0-9][A-Za-z0-9._-]*$", min_length=1, max_length=253),
         Content.KUBERNETES_NAME,
     ]
-    """Name of the cluster that archived, which is that of its folder within this namespace's."""
+    """Name of the cluster that wrote the archive. This is its folder name within the folder of this namespace."""
 
 
 class SnapshotSource(Model):
     """VolumeSnapshots of an instance, in the same namespace."""
 
     storage: ObjectName
-    """VolumeSnapshot of the data."""
+    """Name of the VolumeSnapshot of the data volume."""
     wal_storage: ObjectName | None = None
-    """VolumeSnapshot of the write-ahead log, where that had a volume of its own. Needs walStorage."""
+    """Name of the VolumeSnapshot of the write-ahead log (WAL) volume, if the source had one. Requires spec.walStorage.
+    """
     wal_archive: ArchivedServer | None = None
-    """Archived log that goes on from the snapshot."""
+    """WAL archive to replay after restoring the snapshot."""
 
 
 class BootstrapFrom(Model):
@@ -121,13 +123,15 @@ class BootstrapFrom(Model):
     )
 
     volume_snapshot: SnapshotSource | None = None
-    """Snapshots of volumes."""
+    """Restores from VolumeSnapshots."""
     object_storage: ArchivedServer | None = None
-    """Backups in the object storage of the class."""
+    """Restores from backups in the object storage of the class."""
     cluster: LocalReference | None = None
-    """A PostgresCluster in this namespace that runs, of the same major version: it is copied as it is."""
+    """Clones the current state of a running PostgresCluster. It must be in the same namespace and have the same major
+    version.
+    """
     recovery_target: RecoveryTarget | None = None
-    """Where recovery stops. By default it takes all there is."""
+    """Point at which recovery stops. By default all available WAL is replayed."""
 
     @property
     def archive(self) -> str | None:

@@ -20,87 +20,95 @@ Version = Annotated[Text, StringConstraints(pattern=r"^[0-9]+(\.[0-9]+)?$", max_
 
 
 class ResourceClaim(Model):
-    """A claim for a device."""
+    """Reference to a resource claim for a device."""
 
     name: Annotated[str, StringConstraints(min_length=1, max_length=63), Content.KUBERNETES_NAME]
-    """Name of the claim."""
+    """Name of the resource claim."""
     request: Annotated[Text, StringConstraints(max_length=63)] | None = None
-    """Which of its requests; by default all."""
+    """Name of a request in the claim. By default all requests are used."""
 
 
 class ResourceRequirements(Model):
     """Compute resources of each instance."""
 
     requests: ResourceQuantities | None = None
-    """What is set aside for it."""
+    """Minimum compute resources reserved for each instance."""
     limits: ResourceQuantities | None = None
-    """What it can't exceed."""
+    """Maximum compute resources that each instance may use."""
     claims: Annotated[list[ResourceClaim], Field(max_length=50)] | None = None
-    """Devices that it uses."""
+    """Resource claims for the devices that each instance uses."""
 
 
 class PoolerSettings(Model):
     """Enables PgBouncer connection poolers. Unset fields are inherited from the class."""
 
     enabled: bool | None = None
-    """Whether there are any. By default not."""
+    """Enables connection poolers. Defaults to false."""
     read_write: bool | None = None
-    """Whether there is one to the primary. By default there is."""
+    """Enables the pooler for the primary. Defaults to true."""
     read_only: bool | None = None
-    """Whether there is one to the standbys. By default there is wherever there are standbys."""
+    """Enables the pooler for the standbys. Defaults to true if the cluster has standbys."""
 
 
 class BackupSchedule(Model):
     """Backup schedule. Unset fields are inherited from the class."""
 
     enabled: bool | None = None
-    """Whether any are taken. By default not."""
+    """Enables backups. Defaults to false."""
     schedule: Annotated[Text, StringConstraints(pattern=r"^(\S+\s+){4}\S+$", max_length=128)] | None = None
-    """When, as a cron expression of five fields, in UTC: `0 2 * * *` is every night at two."""
+    """Backup schedule as a five-field cron expression in UTC. For example, `0 2 * * *` runs daily at 02:00."""
 
 
 class SynchronousReplication(Model):
     """Synchronous replication settings."""
 
     method: Literal["any", "first"] = "any"
-    """Whether any of the standbys will do, or the first ones in their order."""
+    """Method for choosing synchronous standbys: any (the default) uses a quorum, and first uses priority order."""
     number: int = Field(ge=0, le=9)
-    """How many standbys a commit waits for; fewer than there are instances. 0 for none, whatever the class says."""
+    """Number of standbys that must confirm each commit. Must be less than instances. 0 disables synchronous
+    replication, even if the class enables it.
+    """
     data_durability: Literal["required", "preferred"] = "required"
-    """What happens while there are too few standbys: commits wait, or do with those that there are."""
+    """Behavior when too few standbys are available. With required (the default), commits wait. With preferred, commits
+    proceed with the available standbys.
+    """
 
 
 class ClusterSettings(Model):
     """Settings shared by clusters and classes."""
 
     instances: int | None = Field(default=None, ge=1, le=10)
-    """Number of servers: one primary, the others its standbys."""
+    """Number of PostgreSQL instances, from 1 to 10. One is the primary and the rest are standbys."""
     storage: Annotated[Quantity, Content.TEXT] | None = None
-    """Size of each server's volume. It can only grow."""
+    """Size of each instance's data volume. It cannot be decreased."""
     wal_storage: Annotated[Quantity, Content.TEXT] | None = None
-    """Size of a volume of its own for the write-ahead log of each server. It can be added later, can only grow, and
-    can't be removed."""
+    """Size of a separate write-ahead log (WAL) volume for each instance. It can be added later, but cannot be decreased
+    or removed.
+    """
     postgres_version: Version | None = None
-    """Version of PostgreSQL: `17` for its latest minor release, or `17.6`."""
+    """PostgreSQL version, either a major version such as `17` (latest minor release) or an exact one such as `17.6`."""
     postgres_image: Annotated[Text, StringConstraints(min_length=1, max_length=512)] | None = None
-    """Image in place of CloudNativePG's own for that version. It has a tag, whose major version is that one."""
+    """Container image to use instead of the CloudNativePG default. Its tag must start with the major version in
+    postgresVersion.
+    """
     image_pull_secrets: Annotated[list[LocalReference], Field(max_length=50)] | None = None
-    """Secrets that images are pulled with, in the cluster's namespace."""
+    """Secrets for pulling images, in the cluster's namespace."""
     resources: ResourceRequirements | None = None
-    """What each server gets of its node."""
+    """Compute resources of each instance."""
     postgresql_config: StringMap | None = None
-    """Parameters of PostgreSQL (postgresql.conf). CloudNativePG sets some itself; those are refused."""
+    """PostgreSQL parameters (postgresql.conf). Parameters that CloudNativePG manages are rejected."""
     pg_hba: (
         Annotated[list[Annotated[Text, StringConstraints(min_length=1, max_length=4096)]], Field(max_length=200)] | None
     ) = Field(default=None, alias="pgHBA")
-    """Lines of pg_hba.conf: who may connect from where, and how they prove who they are. They come before
-    CloudNativePG's own last line."""
+    """Client authentication rules (pg_hba.conf), one line per item. They are inserted before CloudNativePG's default
+    rule.
+    """
     connection_pooler: PoolerSettings | None = None
-    """Connection poolers in front of the cluster. How they are set up is the class's matter."""
+    """Enables connection poolers for the cluster. The class defines their configuration."""
     backup: BackupSchedule | None = None
-    """Backups. Where they go is the class's matter."""
+    """Backup schedule. The class defines the backup destinations."""
     synchronous_replication: SynchronousReplication | None = None
-    """Standbys that commits wait for. By default none."""
+    """Synchronous replication settings. By default replication is asynchronous."""
 
 
 SETTINGS_RULES = (
@@ -136,123 +144,127 @@ LabelKeys = Annotated[list[LabelKey], Field(max_length=100)]
 
 
 class Toleration(Model):
-    """A taint that is put up with."""
+    """A toleration for node taints."""
 
     key: LabelKey | None = None
-    """Key of the taint; without one, all keys, with operator Exists."""
+    """Taint key to match. If omitted with operator Exists, all keys match."""
     operator: Literal["Exists", "Equal"] | None = None
-    """Whether the taint's value counts. By default it does."""
+    """Equal (the default) matches the taint's value. Exists matches any value."""
     value: Annotated[Text, StringConstraints(max_length=63)] | None = None
-    """The taint's value."""
+    """Taint value to match."""
     effect: Literal["NoSchedule", "PreferNoSchedule", "NoExecute"] | None = None
-    """Effect of the taint; by default any."""
+    """Taint effect to match. By default all effects match."""
     toleration_seconds: int | None = None
-    """How long NoExecute is put up with; by default for ever."""
+    """Number of seconds for which a NoExecute taint is tolerated. By default it is tolerated forever."""
 
 
 class NodeRequirement(Model):
-    """One requirement on a label or field."""
+    """A requirement on a node label or field."""
 
     key: LabelKey
-    """The label or field."""
+    """Label key or field name."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"]
-    """How its value is compared."""
+    """Relationship between the key and the values."""
     values: Annotated[list[Annotated[Text, StringConstraints(max_length=253)]], Field(max_length=100)] | None = None
-    """What it is compared with."""
+    """Values to compare with."""
 
 
 NodeRequirements = Annotated[list[NodeRequirement], Field(max_length=50)]
 
 
 class NodeSelectorTerm(Model):
-    """Requirements on a node that must all hold."""
+    """Requirements that a node must all meet."""
 
     match_expressions: NodeRequirements | None = None
-    """Of its labels."""
+    """Requirements on node labels."""
     match_fields: NodeRequirements | None = None
-    """Of its fields."""
+    """Requirements on node fields."""
 
 
 class RequiredNodes(Model):
-    """Nodes that alone will do."""
+    """Nodes on which the instances must be scheduled."""
 
     node_selector_terms: Annotated[list[NodeSelectorTerm], Field(min_length=1, max_length=50)]
-    """Terms of which one must hold."""
+    """Node selector terms. A node must match at least one."""
 
 
 class PreferredNodes(Model):
-    """Nodes that are preferred."""
+    """A weighted preference for nodes."""
 
     weight: int = Field(ge=1, le=100)
-    """How much."""
+    """Weight of the preference, from 1 to 100."""
     preference: NodeSelectorTerm
-    """Which ones."""
+    """Node selector term that preferred nodes match."""
 
 
 class NodeAffinity(Model):
-    """Nodes that are required or preferred."""
+    """Node affinity rules for the instances."""
 
     required_during_scheduling_ignored_during_execution: RequiredNodes | None = None
-    """Nodes that alone will do."""
+    """Nodes on which the instances must be scheduled."""
     preferred_during_scheduling_ignored_during_execution: (
         Annotated[list[PreferredNodes], Field(max_length=50)] | None
     ) = None
-    """Nodes that are preferred."""
+    """Nodes that the scheduler prefers."""
 
 
 class Affinity(Model):
-    """Nodes for the servers, and how far these keep from one another."""
+    """Node selection and pod anti-affinity for the instances."""
 
     enable_pod_anti_affinity: bool | None = None
-    """Whether servers keep away from one another. By default they do."""
+    """Whether instances are scheduled in different topology domains. Defaults to true."""
     topology_key: LabelKey | None = None
-    """Label of nodes within whose values they keep away; by default kubernetes.io/hostname."""
+    """Node label that defines the topology domains for anti-affinity. Defaults to kubernetes.io/hostname."""
     pod_anti_affinity_type: Literal["preferred", "required"] | None = None
-    """Whether a server waits where that can't be had. By default it doesn't."""
+    """With required, an instance stays pending if anti-affinity cannot be satisfied. Defaults to preferred."""
     node_selector: StringMap | None = None
-    """Labels that nodes must have."""
+    """Labels that a node must have."""
     node_affinity: NodeAffinity | None = None
-    """Nodes that are required or preferred."""
+    """Node affinity rules for the instances."""
     tolerations: Annotated[list[Toleration], Field(max_length=50)] | None = None
-    """Taints of nodes that are put up with."""
+    """Node taints that the instances tolerate."""
 
 
 class PodRequirement(Model):
-    """One requirement on a label of a pod."""
+    """A requirement on a pod label."""
 
     key: LabelKey
-    """The label."""
+    """Label key."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
-    """How its value is compared."""
+    """Relationship between the key and the values."""
     values: Annotated[list[Annotated[Text, StringConstraints(max_length=63)]], Field(max_length=100)] | None = None
-    """What it is compared with."""
+    """Values to compare with."""
 
 
 class PodSelector(Model):
     """A label selector for pods."""
 
     match_labels: StringMap | None = None
-    """Exact values."""
+    """Labels that a pod must have."""
     match_expressions: Annotated[list[PodRequirement], Field(max_length=50)] | None = None
-    """Requirements that must all hold."""
+    """Label requirements that a pod must all meet."""
 
 
 class TopologySpread(Model):
-    """How evenly servers are spread."""
+    """A constraint on spreading the instances across topology domains."""
 
     max_skew: int = Field(ge=1)
-    """By how many they may differ."""
+    """Maximum difference in the number of matching pods between domains."""
     topology_key: LabelKey
-    """Label of nodes over whose values they are spread."""
+    """Node label that defines the topology domains."""
     when_unsatisfiable: Literal["DoNotSchedule", "ScheduleAnyway"]
-    """Whether a server waits where that can't be had."""
+    """Whether an instance stays pending (DoNotSchedule) or is scheduled (ScheduleAnyway) if the constraint cannot be
+    satisfied.
+    """
     label_selector: PodSelector | None = None
-    """Pods that are counted."""
+    """Selects the pods that are counted in each domain."""
     match_label_keys: LabelKeys | None = None
-    """Labels by whose values pods are counted apart."""
+    """Pod label keys. Only pods with the same values as the new pod are counted."""
     min_domains: int | None = Field(default=None, ge=1)
-    """How many values there must be at least."""
+    """Minimum number of eligible domains."""
     node_affinity_policy: Literal["Honor", "Ignore"] | None = None
-    """Whether only nodes count that the servers may run on. By default so."""
+    """With Honor (the default), only nodes that match the node affinity and node selector are counted. With Ignore, all
+    nodes are counted.
+    """
     node_taints_policy: Literal["Honor", "Ignore"] | None = None
-    """Whether nodes count whose taints aren't put up with. By default they do."""
+    """With Honor, nodes with untolerated taints are not counted. With Ignore (the default), all nodes are counted."""

@@ -111,7 +111,7 @@ def _streaming_source(origin: ClusterNames) -> dict[str, Any]:
 
 
 INSTANCE_METRICS_PORT, POOLER_METRICS_PORT = 9187, 9127
-"""Ports."""
+"""Ports of the metrics endpoints."""
 
 SCRAPE_ANNOTATIONS = frozenset({"prometheus.io/scrape", "prometheus.io/path", "prometheus.io/port"})
 """Pod annotations that enable Prometheus scraping."""

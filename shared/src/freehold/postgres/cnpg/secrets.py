@@ -38,11 +38,7 @@ def superuser_secret_name(spec: PostgresClusterSpec, published: str | None, name
 
 
 def generate_password(random: Random) -> str:
-    """A new password.
-
-    Args:
-        random: where chance comes from: `random.SystemRandom`, but in tests.
-    """
+    """Generate a password. Outside tests, `random` must be a `SystemRandom`."""
     letters = [random.choice(string.ascii_lowercase), random.choice(string.ascii_uppercase)]
     letters += random.choices(string.ascii_letters, k=PASSWORD_LENGTH - PASSWORD_DIGITS - len(letters))
     characters = letters + random.choices(string.digits, k=PASSWORD_DIGITS)

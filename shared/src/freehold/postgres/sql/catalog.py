@@ -123,7 +123,7 @@ class PrivilegeTarget:
 
 
 class Catalog:
-    """What is there."""
+    """The privileges, schemas and extensions of one database."""
 
     def __init__(self, rows: Iterable[PrivilegeRow]) -> None:
         self._rows = tuple(rows)

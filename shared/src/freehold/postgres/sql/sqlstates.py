@@ -11,7 +11,7 @@ from enum import Enum
 
 
 class SqlRemedy(Enum):
-    """What helps."""
+    """Action that resolves an error."""
 
     RETRY = "trying again, with back-off"
     CREDENTIALS = "waiting until CloudNativePG has applied the password; trying again"

@@ -17,56 +17,70 @@ class ManagementPolicies(Model):
     """Policies that control how Freehold manages the object."""
 
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
-    """What to do when the object exists already and isn't ours: take it over, or leave it alone and say so."""
+    """Action to take if the object already exists and is not managed by this resource. adopt takes ownership of it.
+    fail-if-exists leaves it unchanged and reports an error.
+    """
     drift_policy: Literal["correct", "detect-only"] = "correct"
-    """What to do when the object was changed from outside: change it back, or only report it."""
+    """Action to take if the object was changed outside Freehold. correct reverts the change. detect-only only reports
+    it.
+    """
     observe_only: bool = False
-    """Only watch the object: nothing is claimed, created, altered or dropped."""
+    """If true, the object is only observed. It is never claimed, created, altered or dropped."""
     create_or_alter: bool | None = None
-    """Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and nothing that the spec
-    doesn't set would be lost by it. By default false."""
+    """If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account supports it and no
+    setting omitted from the spec would be lost. Defaults to false.
+    """
 
 
 class SnowflakeSpec(Model):
     """Spec fields shared by all Snowflake kinds."""
 
     provider_ref: ProviderReference = ProviderReference()
-    """The account and credentials to work with."""
+    """ProviderConfig that supplies the account and credentials."""
     use_role: Annotated[Name, Names("ROLE", "use")] | None = immutable()
-    """Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's role."""
+    """Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the ProviderConfig's
+    role.
+    """
     deletion_policy: Literal["Delete", "Orphan"] | None = None
-    """What happens to the object when the resource is deleted. By default Delete, but an adopted object that holds
-    data is dropped only when Delete is written out."""
+    """Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted object that holds
+    data is dropped only if Delete is set explicitly.
+    """
     vanished_policy: Literal["Stop", "Recreate"] | None = None
-    """What to do when the object has disappeared. By default Stop where it holds data, else Recreate."""
+    """Action to take if the object no longer exists. Defaults to Stop for objects that hold data and to Recreate for
+    all others.
+    """
     paused: bool = False
-    """Send nothing to Snowflake, not even a DROP, until this is false again."""
+    """If true, no statements are sent to Snowflake, including DROP."""
     management_policies: ManagementPolicies = ManagementPolicies()
-    """Adoption, drift, observation and how updates are sent."""
+    """Policies for adoption, drift, observation and updates."""
 
 
 class SnowflakeStatus(Status):
-    """What was last seen and done."""
+    """Most recently observed state of the object."""
 
     fully_qualified_name: str | None = None
-    """The object in SQL."""
+    """Fully qualified name of the object, as used in SQL."""
     account: str | None = None
-    """The account that it lives in, as ORGANIZATION.ACCOUNT."""
+    """Account that contains the object, as ORGANIZATION.ACCOUNT."""
     last_applied_spec_hash: str | None = None
-    """Hash of all fields whose values were applied last."""
+    """Hash of the field values that were last applied."""
     tracked_parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
-    """Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short hash of the value
-    that was applied last, which tells drift from a change of the spec; it is empty before that value was seen."""
+    """Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps to a short hash
+    of its last applied value, which distinguishes drift from a spec change. The hash is empty until that value has been
+    observed.
+    """
     plan: list[str] | None = None
-    """Statements that would be sent if the controllers didn't run in mode ReadOnly."""
+    """Statements that would be sent if the controllers were not in ReadOnly mode."""
     show_output: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
-    """Stable columns of the object's row in SHOW."""
+    """Stable columns of the object's row in the SHOW output."""
     parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
-    """Effective values of fields that the spec leaves alone, as the last look at all of the object found them."""
+    """Effective values of fields that the spec does not set, as of the last full observation."""
     outputs: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
-    """What Snowflake has made for the object and others need to know, such as whom a cloud has to trust."""
+    """Values that Snowflake generated for the object and that other systems need, such as the identity that a cloud
+    provider must trust.
+    """
     last_handled_reconcile_now: str | None = None
-    """Value of the annotation freehold.dev/reconcile-now that was answered last."""
+    """Last handled value of the freehold.dev/reconcile-now annotation."""
 
 
 def own_schema(spec: Any) -> tuple[str | None, ...]:
@@ -78,17 +92,17 @@ class InSchemaSpec(SnowflakeSpec):
     """Base spec of a schema object."""
 
     database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = immutable()
-    """The database's stored name. A single part: dots and quotes belong to the name."""
+    """Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the name."""
     database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
-    """The Database that holds the object, in place of its name."""
+    """Reference to the Database that contains the object. Mutually exclusive with databaseName."""
     schema_name: Annotated[Name, Names("SCHEMA", "createIn", within=lambda spec: (spec.database_name,))] | None = (
         immutable()
     )
-    """The schema's stored name."""
+    """Name of the schema in Snowflake. Case-sensitive."""
     schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True)
-    """The Schema that holds the object, in place of its name."""
+    """Reference to the Schema that contains the object. Mutually exclusive with schemaName."""
     name: OwnName = object_name()
-    """The object's name as it is stored: case kept, never folded."""
+    """Name of the object in Snowflake. Case-sensitive."""
 
 
 IN_SCHEMA_RULES: tuple[Rule, ...] = (exactly_one("databaseRef", "databaseName"), exactly_one("schemaRef", "schemaName"))

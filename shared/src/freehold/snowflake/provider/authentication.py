@@ -24,53 +24,55 @@ class Credentials(Model):
     """Credentials for logging in to Snowflake."""
 
     secret_ref: SecretKeyReference
-    """The private key (PEM, DER, or base64 of either), the password, or the token."""
+    """Secret key that holds the private key (PEM, DER, or either in base64), the password or the token."""
     passphrase_key: Annotated[Text, StringConstraints(min_length=1, max_length=253)] | None = None
-    """Key of the same Secret that holds the passphrase of an encrypted private key."""
+    """Key in the same Secret that holds the passphrase of an encrypted private key."""
 
 
 class OAuth(Model):
     """OAuth client credentials."""
 
     client_id: Annotated[Text, StringConstraints(min_length=1, max_length=1024)]
-    """Client id."""
+    """OAuth client ID."""
     client_secret_ref: SecretKeyReference
-    """Client secret."""
+    """Secret key that holds the OAuth client secret."""
     token_request_url: Annotated[Text, StringConstraints(pattern="^https://", max_length=2048)] = Field(
         alias="tokenRequestURL"
     )
-    """Where tokens are asked for, one for each log-in; redirects aren't followed. The installation's allowedHosts must
-    admit its host."""
+    """URL of the token endpoint. A token is requested for each login. Redirects are not followed. The host must be in
+    the installation's allowedHosts.
+    """
     scope: Annotated[Text, StringConstraints(min_length=1, max_length=4096)] | None = None
-    """Scope to ask for; by default session:role:<ROLE> for the role of the session, and none where that isn't set."""
+    """OAuth scope to request. Defaults to session:role:<ROLE> for the session role, or to no scope if no role is set.
+    """
 
 
 class WorkloadIdentity(Model):
     """Authentication with a platform-issued token instead of a Secret."""
 
     provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
-    """Who issues the token."""
+    """Issuer of the token. Only OIDC is supported."""
     token_file_path: Text | None = unsupported("where the token is, the chart says alone: remove the field")
-    """File of the token."""
+    """Path of the token file."""
     audience: Text | None = unsupported("the chart's workloadIdentity.audience says it: remove the field")
     """Audience of the token."""
     entra_resource: Text | None = unsupported("it goes with provider Azure: remove the field")
-    """Azure: resource id of the token."""
+    """Microsoft Entra resource ID of the token. Azure only."""
 
 
 class Proxy(Model):
     """An HTTP proxy."""
 
     host: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
-    """Its host. The installation's allowedHosts must admit it."""
+    """Host name of the proxy. Must be in the installation's allowedHosts."""
     port: int = Field(ge=1, le=65535)
-    """Its port."""
+    """Port of the proxy."""
     protocol: Literal["http", "https"] = "http"
-    """How it is spoken to."""
+    """Protocol used to connect to the proxy."""
     credentials_ref: SecretKeyReference | None = None
-    """User and password for it, as USER:PASSWORD."""
+    """Secret key that holds the proxy credentials, in the form USER:PASSWORD."""
     no_proxy: Annotated[Text, StringConstraints(min_length=1, max_length=4096)] | None = None
-    """Hosts and domains that are reached directly, separated by commas."""
+    """Comma-separated list of hosts and domains that bypass the proxy."""
 
 
 _SECRET_PATHS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))

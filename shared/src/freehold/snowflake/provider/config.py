@@ -47,12 +47,12 @@ def parse_duration(duration: str) -> timedelta:
 
 
 class RateLimit(Model):
-    """A token bucket of statements."""
+    """Token bucket that limits the statement rate."""
 
     rate: int = Field(ge=1, le=10_000)
-    """Statements a second."""
+    """Sustained rate, in statements per second."""
     burst: int = Field(ge=1, le=10_000)
-    """Statements at once."""
+    """Maximum number of statements in a burst."""
 
 
 DEFAULT_CONTROLLER_RATE_LIMIT = RateLimit(rate=10, burst=20)
@@ -63,149 +63,168 @@ class RateLimitSettings(Model):
     """Statement rate limits. If several ProviderConfigs use the same account, the lowest values apply."""
 
     per_controller: RateLimit | None = None
-    """By each process of a controller, to the account: 10 a second, 20 at once, unless the chart says otherwise."""
+    """Limit for each controller process in this account. Defaults to 10 statements per second with a burst of 20,
+    unless the Helm chart overrides it.
+    """
     per_account: RateLimit | None = None
-    """By all of them together, to the account: 50 a second, 100 at once, unless the chart says otherwise."""
+    """Limit for all controller processes combined in this account. Defaults to 50 statements per second with a burst of
+    100, unless the Helm chart overrides it.
+    """
 
 
 class DeletionSettings(Model):
     """Deletion defaults and limits."""
 
     default: Literal["Delete", "Orphan"] | None = None
-    """deletionPolicy of resources that set none. An adopted object that holds data is dropped only where its resource
-    itself says Delete."""
+    """deletionPolicy for resources that do not set one. An adopted object that holds data is dropped only if its
+    resource explicitly sets Delete.
+    """
     max_per_hour: int | None = Field(default=None, ge=0)
-    """Most objects that hold data that are dropped within an hour, over all controllers. Beyond that resources wait,
-    until the hour has room again or the annotation freehold.dev/confirm-deletions-until says a time to come."""
+    """Maximum number of data-holding objects dropped per hour, across all controllers. Further deletions wait until the
+    limit allows them or the freehold.dev/confirm-deletions-until annotation is set to a future time.
+    """
 
 
 class LabelSelectorRequirement(Model):
-    """One requirement on a label."""
+    """A label selector requirement."""
 
     key: Text
-    """Label."""
+    """Label key that the requirement applies to."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
-    """How the label's value is compared."""
+    """Relationship of the key to the values."""
     values: list[Text] | None = None
-    """Values for In and NotIn."""
+    """Values for the In and NotIn operators."""
 
 
 class LabelSelector(Model):
     """A Kubernetes label selector."""
 
     match_labels: dict[Text, Text] | None = None
-    """Exact values."""
+    """Labels that must match exactly."""
     match_expressions: list[LabelSelectorRequirement] | None = None
-    """Requirements that must all hold."""
+    """Label requirements. All of them must be met."""
 
 
 class ProviderConfigSpec(Model):
-    """A Snowflake account, the credentials for it, and which namespaces, databases, schemas and roles may be used."""
+    """A connection to a Snowflake account, with its credentials and the allowed namespaces, databases, schemas and
+    roles.
+    """
 
     account: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
-    """The account as ORGANIZATION-ACCOUNT, or a legacy locator."""
+    """Account identifier in the form ORGANIZATION-ACCOUNT, or a legacy account locator."""
     organization_name: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
-    """The organization, together with accountName in place of account."""
+    """Name of the organization. Use with accountName instead of account."""
     account_name: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
-    """The account's name within the organization."""
+    """Name of the account within the organization."""
     region: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = None
-    """Region and cloud of a legacy locator, for example eu-central-1 or west-europe.azure."""
+    """Region and cloud of a legacy account locator, for example eu-central-1 or west-europe.azure."""
     host: Annotated[Text, StringConstraints(min_length=1, max_length=253)] | None = None
-    """Host to connect to, for private links. The installation's allowedHosts must admit it."""
+    """Host to connect to, for private connectivity. Must be in the installation's allowedHosts."""
     port: int | None = Field(default=None, ge=1, le=65535)
-    """Port to connect to; 443 by default."""
+    """Port to connect to. Defaults to 443."""
     protocol: Literal["https"] = "https"
-    """Snowflake is spoken to over TLS alone."""
+    """Connection protocol. Only https is supported."""
     ca_bundle: (
         Annotated[Text, StringConstraints(pattern="^\\s*-----BEGIN CERTIFICATE-----", max_length=65536)] | None
     ) = None
-    """Certificates in PEM form to trust instead of the public ones."""
+    """PEM-encoded CA certificates to trust instead of the public CAs."""
     user: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
-    """Login name of the user. With OAuth it may be left out; with WorkloadIdentity the token says it."""
+    """Login name of the user. Optional for OAuth. Must be omitted for WorkloadIdentity, where the token identifies the
+    user.
+    """
     role: Annotated[Name, Names("ROLE", "use")] | None = None
-    """Role of the session; owns what is created. By default the user's default role."""
+    """Session role, which owns the objects that Freehold creates. Defaults to the user's default role."""
     warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = None
-    """Warehouse for the few queries that need one."""
+    """Warehouse for the few queries that require one."""
     authentication_type: AuthenticationType
-    """How to log in."""
+    """Authentication method."""
     credentials: Credentials | None = None
-    """The Secret to log in with."""
+    """Secret that holds the login credentials."""
     oauth: OAuth | None = None
     """OAuth client credentials."""
     workload_identity: WorkloadIdentity | None = None
-    """Workload identity. The installation must have one, and admit the namespace."""
+    """Workload identity settings. The installation must have a workload identity and allow this namespace to use it."""
     allowed_namespaces: Allowlist | None = None
-    """Namespaces whose resources may use this ProviderConfig. Empty means its own; "*" means all."""
+    """Namespaces whose resources may use this ProviderConfig. If empty, only its own namespace is allowed. "*" allows
+    all namespaces.
+    """
     allowed_namespace_selector: LabelSelector | None = None
-    """Labels of further namespaces that may use it."""
+    """Selects additional namespaces that may use this ProviderConfig."""
     allowed_databases: Allowlist | None = None
-    """Databases that resources may name, exactly as stored. Empty or "*" means all."""
+    """Databases that resources may use. Case-sensitive. Empty or "*" allows all databases."""
     allowed_schemas: Allowlist | None = None
-    """Schemas that resources may name: SCHEMA in any allowed database, or DATABASE.SCHEMA. Empty or "*" means all."""
+    """Schemas that resources may use, as SCHEMA (in any allowed database) or DATABASE.SCHEMA. Empty or "*" allows all
+    schemas.
+    """
     allowed_roles: Allowlist | None = None
-    """Roles that resources may name: in useRole, and as account roles that they declare, hand out, give something to or
-    make an owner. Empty means spec.role alone in useRole, and all elsewhere; "*" means all. Resources of other
-    namespaces may grant spec.role, or something to it, only where it is listed."""
+    """Account roles that resources may set in useRole, declare, assign, grant to, or make an owner. If empty, useRole
+    is limited to spec.role and the other uses are unrestricted. "*" allows all roles. Resources in other namespaces may
+    assign spec.role or grant to it only if it is listed.
+    """
     allowed_kinds: Allowlist | None = None
-    """Kinds that may use this ProviderConfig. Empty or "*" means all."""
+    """Kinds that may use this ProviderConfig. Empty or "*" allows all kinds."""
     allowed_ref_namespaces: Allowlist | None = None
-    """Namespaces that references of resources may point into, beside their own. Empty or "*" means all."""
+    """Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces."""
     proxy: Proxy | None = None
-    """HTTP proxy to Snowflake, and to the OAuth token endpoint."""
+    """HTTP proxy for connections to Snowflake and the OAuth token endpoint."""
     budget: RateLimitSettings | None = None
-    """Statements a second."""
+    """Rate limits for SQL statements."""
     deletion: DeletionSettings | None = None
-    """Defaults and caps of deletion."""
+    """Default deletion policy and deletion limits."""
     resync_interval: Duration | None = None
-    """Time between shallow observations, 10s to 24h; by default the installation's, 5m unless it sets another."""
+    """Interval between shallow observations, from 10s to 24h. Defaults to the installation's setting, which is 5m
+    unless changed.
+    """
     deep_resync_interval: Duration | None = None
-    """Time between deep observations, 1m to 168h; 6h by default."""
+    """Interval between deep observations, from 1m to 168h. Defaults to 6h."""
     login_timeout_seconds: int | None = Field(default=None, ge=1, le=300)
-    """Time limit of a log-in; 60 by default. What fails within fewer seconds than that may not tell why."""
+    """Login timeout in seconds. Defaults to 60. With a shorter timeout, a failed login may not report its cause."""
     request_timeout_seconds: int | None = Field(default=None, ge=1, le=3600)
-    """Time limit of a statement, after which Snowflake ends it. Only less than the installation's, 60 by default, makes
-    a difference."""
+    """Statement timeout in seconds, after which Snowflake cancels the statement. Takes effect only if it is lower than
+    the installation's timeout, which defaults to 60.
+    """
     query_tag: Annotated[Text, StringConstraints(pattern=r'^[^"\\\x00-\x1f]*$', max_length=1000)] | None = None
     """Text added to the query tag of every statement."""
     session_parameters: (
         Annotated[dict[str, Annotated[str, StringConstraints(max_length=1000)]], Field(max_length=50), PARAMETER_NAMES]
         | None
     ) = None
-    """Further parameters of the session, in capital letters. Those that Freehold itself sets or relies on are
-    refused."""
+    """Additional session parameters, with uppercase names. Parameters that Freehold sets or depends on are rejected."""
 
 
 class VerifiedAccount(Model):
     """The account identity that Snowflake reported after login."""
 
     key: str
-    """CURRENT_REGION() and CURRENT_ACCOUNT(), joined by a dot: what identities are computed from."""
+    """Account key used in object identities: CURRENT_REGION() and CURRENT_ACCOUNT(), joined by a dot."""
     name: str
-    """ORGANIZATION.ACCOUNT, for people."""
+    """Display name of the account, in the form ORGANIZATION.ACCOUNT."""
     region: str
-    """CURRENT_REGION()."""
+    """Region of the account, from CURRENT_REGION()."""
     locator: str
-    """CURRENT_ACCOUNT()."""
+    """Account locator, from CURRENT_ACCOUNT()."""
 
 
 class ProviderConfigStatus(Status):
-    """What the last log-in found."""
+    """Result of the most recent login."""
 
     account: VerifiedAccount | None = None
-    """The proven account. Written once, by the account controller."""
+    """The verified account. Set once by the account controller."""
     user: str | None = None
-    """CURRENT_USER()."""
+    """User of the session, from CURRENT_USER()."""
     role: str | None = None
-    """CURRENT_ROLE()."""
+    """Role of the session, from CURRENT_ROLE()."""
     version: str | None = None
-    """CURRENT_VERSION()."""
+    """Snowflake version, from CURRENT_VERSION()."""
     secret_resource_version: str | None = None
-    """Version of the Secret that was logged in with."""
+    """resourceVersion of the Secret used for the login."""
     # Each drop is recorded by its own patch, so this field is excluded when the status is applied.
     recent_drops: list[datetime] | None = Field(default=None, exclude=True)
-    """When objects that hold data were dropped in the past hour; only where spec.deletion.maxPerHour is set."""
+    """Times at which data-holding objects were dropped in the past hour. Recorded only if spec.deletion.maxPerHour is
+    set.
+    """
     held_secret: str | None = None
-    """Secret that is held by the finalizer freehold.dev/in-use, so that it doesn't go before what needs it."""
+    """Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is needed."""
 
 
 PROVIDER_CONFIG = Resource(

@@ -105,7 +105,7 @@ def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -
 
 
 def account_name(spec: ProviderConfigSpec) -> str:
-    """The account as ORGANIZATION-ACCOUNT, or a legacy locator."""
+    """Return the account identifier as ORGANIZATION-ACCOUNT, or the legacy locator."""
     return spec.account or f"{spec.organization_name}-{spec.account_name}"
 
 

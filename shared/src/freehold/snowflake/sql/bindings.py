@@ -17,7 +17,7 @@ BindingPart = tuple[str | Name, ...]
 """A part of a binding, such as a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
 
 ACCOUNT: BindingPart = ("ACCOUNT",)
-"""The account itself."""
+"""The account as a securable."""
 INHERITED = "INHERITED"
 """Leading keyword of a grant that objects inherit from their container."""
 

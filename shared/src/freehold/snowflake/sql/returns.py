@@ -19,11 +19,11 @@ _LIST_TOKEN = re.compile(r'"(?:[^"]|"")*"|[(),]|[^"(),]+|"')
 
 @dataclass(frozen=True, slots=True)
 class ReturnType:
-    """What comes back.
+    """A scalar or table return type.
 
     Attributes:
-        type: of the one value; None where rows come back.
-        columns: (name, type) of each column of the rows; none where they are found out at each call.
+        type: The scalar type, or None for a table.
+        columns: (name, type) of each table column. Empty if the columns are determined at call time.
     """
 
     type: DataType | None

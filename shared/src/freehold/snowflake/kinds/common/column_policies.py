@@ -65,7 +65,7 @@ class PolicyUse(Model):
     SQL_TYPE: ClassVar[str]
 
     policy: Annotated[str, Names(attrgetter("SQL_TYPE"), "use", split)] = _policy_name()
-    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+    """Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
 
 
 class JoinPolicyUse(PolicyUse):
@@ -86,7 +86,7 @@ class AggregationPolicyUse(PolicyUse):
     SQL_TYPE = "AGGREGATION POLICY"
 
     entity_key: list[PartName] | None = Field(default=None, min_length=1, max_length=100)
-    """Columns that tell one entity from another."""
+    """Columns that uniquely identify an entity."""
 
 
 class StorageLifecyclePolicyUse(PolicyUse):
@@ -95,7 +95,7 @@ class StorageLifecyclePolicyUse(PolicyUse):
     SQL_TYPE = "STORAGE LIFECYCLE POLICY"
 
     columns: list[PartName] = Field(min_length=1, max_length=100)
-    """Columns that it is given, in the order of its arguments."""
+    """Columns passed to the policy, in argument order."""
 
 
 class RowAccessPolicyUse(Model):
@@ -104,11 +104,11 @@ class RowAccessPolicyUse(Model):
     model_config = _POLICY_OR_REF
 
     policy: Annotated[str, Names("ROW ACCESS POLICY", "use", split)] | None = _policy_name(default=None)
-    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+    """Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     policy_ref: Reference | None = ref("RowAccessPolicy", resolves_to="policy", qualified=True)
-    """The RowAccessPolicy, in place of its name."""
+    """Reference to a RowAccessPolicy resource. Alternative to policy."""
     columns: list[PartName] = Field(min_length=1, max_length=100)
-    """Columns that it is given, in the order of its arguments."""
+    """Columns passed to the policy, in argument order."""
 
 
 class MaskingPolicyUse(Model):
@@ -117,11 +117,11 @@ class MaskingPolicyUse(Model):
     model_config = _POLICY_OR_REF
 
     policy: Annotated[str, Names("MASKING POLICY", "use", split)] | None = _policy_name(default=None)
-    """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
+    """Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy", qualified=True)
-    """The MaskingPolicy, in place of its name."""
+    """Reference to a MaskingPolicy resource. Alternative to policy."""
     using: list[PartName] | None = Field(default=None, min_length=1, max_length=100)
-    """Columns that it is given, the masked one first. By default the masked one alone."""
+    """Columns passed to the policy. The first must be the masked column. Defaults to the masked column only."""
 
 
 class _PolicyFields(Protocol):

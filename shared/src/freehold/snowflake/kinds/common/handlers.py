@@ -131,12 +131,12 @@ class IntegrationsCodec(Codec):
 
 
 class SecretUse(Model):
-    """A secret that the source may read."""
+    """A Snowflake secret that the handler code can read."""
 
     variable_name: Annotated[Text, Field(min_length=1, max_length=256)]
-    """Name by which the source asks for it."""
+    """Name that the handler code uses to access the secret."""
     secret_name: Annotated[str, Names("SECRET", "use", split)] = checked(split_in_schema, min_length=1, max_length=1024)
-    """The secret, by its fully-qualified name."""
+    """Fully qualified name of the secret."""
 
 
 class SecretsCodec(Codec):

@@ -25,19 +25,19 @@ class ContainerSpec(SnowflakeSpec):
     """Parameters of a database or schema. An unset parameter is inherited and not managed."""
 
     data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90)
-    """Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient objects."""
+    """Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient objects."""
     max_data_extension_time_in_days: int | None = parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90)
-    """Days by which retention may be extended so that streams don't become stale."""
+    """Maximum number of days by which Snowflake can extend data retention to keep streams from becoming stale."""
     external_volume: Annotated[Name, Names("EXTERNAL VOLUME", "use")] | None = parameter(
         "EXTERNAL_VOLUME", codec=Identifier()
     )
-    """Default external volume of Iceberg tables."""
+    """Default external volume for Iceberg tables."""
     external_volume_ref: Reference | None = ref("ExternalVolume", resolves_to="external_volume")
-    """ExternalVolume to use as default, in place of its name."""
+    """Reference to an ExternalVolume resource. Alternative to externalVolume."""
     catalog: Annotated[Name, Names("INTEGRATION", "use")] | None = parameter("CATALOG", codec=Identifier())
-    """Default catalog integration of Iceberg tables; the built-in one is SNOWFLAKE."""
+    """Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
-    """Whether invalid UTF-8 in Iceberg tables of an external catalog is replaced instead of refused."""
+    """Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external catalog."""
     default_ddl_collation: Text | None = parameter(
         "DEFAULT_DDL_COLLATION",
         codec=Collation(),
@@ -45,45 +45,45 @@ class ContainerSpec(SnowflakeSpec):
         alias="defaultDDLCollation",
         max_length=256,
     )
-    """Collation of new columns. An empty text pins "no collation" against an inherited one."""
+    """Default collation for new columns. An empty string means no collation and overrides an inherited value."""
     default_notebook_compute_pool_cpu: Annotated[Name, Names("COMPUTE POOL", "use")] | None = parameter(
         "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolCPU"
     )
-    """Compute pool of CPU notebooks."""
+    """Default compute pool for CPU notebooks."""
     default_notebook_compute_pool_gpu: Annotated[Name, Names("COMPUTE POOL", "use")] | None = parameter(
         "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolGPU"
     )
-    """Compute pool of GPU notebooks."""
+    """Default compute pool for GPU notebooks."""
     storage_serialization_policy: Literal["COMPATIBLE", "OPTIMIZED"] | None = parameter(
         "STORAGE_SERIALIZATION_POLICY", codec=Choice(quoted=False)
     )
-    """Encoding of Iceberg data files."""
+    """Storage serialization policy for Iceberg data files."""
     log_level: LogLevel | None = parameter("LOG_LEVEL")
-    """Severity from which log messages are kept. Takes effect only with an event table."""
+    """Minimum severity of the log messages to capture. Requires an event table."""
     log_event_level: LogLevel | None = parameter("LOG_EVENT_LEVEL")
-    """Severity from which events are logged."""
+    """Minimum severity of the events to log."""
     metric_level: Literal["ALL", "NONE"] | None = parameter("METRIC_LEVEL", create=False)
-    """Whether metrics are collected."""
+    """Controls whether metrics are collected."""
     trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = parameter("TRACE_LEVEL")
-    """When spans are traced. Takes effect only with an event table."""
+    """Controls when trace spans are captured. Requires an event table."""
     suspend_task_after_num_failures: int | None = parameter("SUSPEND_TASK_AFTER_NUM_FAILURES", ge=0)
-    """Consecutive failures after which a task is suspended; 0 turns that off."""
+    """Number of consecutive failures after which a task is suspended. 0 disables automatic suspension."""
     task_auto_retry_attempts: int | None = parameter("TASK_AUTO_RETRY_ATTEMPTS", ge=0, le=30)
-    """How often a task graph is retried by itself."""
+    """Number of automatic retries of a failed task graph."""
     user_task_managed_initial_warehouse_size: ServerlessSize | None = parameter(
         "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=Choice(quoted=False, spellings=SIZE.spellings)
     )
-    """Compute size of a serverless task's first runs."""
+    """Compute size for the first runs of a serverless task."""
     user_task_timeout_ms: int | None = parameter("USER_TASK_TIMEOUT_MS", ge=0, le=604_800_000)
-    """Milliseconds after which a task's run is stopped."""
+    """Timeout of a task run, in milliseconds."""
     user_task_minimum_trigger_interval_in_seconds: int | None = parameter(
         "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", ge=10, le=604_800
     )
-    """Seconds between the runs of a triggered task."""
+    """Minimum interval between runs of a triggered task, in seconds."""
     quoted_identifiers_ignore_case: bool | None = parameter("QUOTED_IDENTIFIERS_IGNORE_CASE")
-    """Whether users' quoted identifiers are folded to upper case. Freehold's own sessions never fold."""
+    """Treats double-quoted identifiers as uppercase. Freehold's own sessions always preserve case."""
     enable_console_output: bool | None = parameter("ENABLE_CONSOLE_OUTPUT")
-    """Whether procedures may write to the console."""
+    """Allows procedures to write to the console."""
 
 
 TRANSIENT_RETENTION = Rule(

@@ -37,12 +37,14 @@ _TIMESTAMP_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
 
 
 class Trigger(Model):
-    """What is done once a part of the quota is used."""
+    """An action to take when a percentage of the credit quota has been used."""
 
     threshold: int = Field(ge=1, le=1_000_000)
-    """Percent of creditQuota; more than 100 is possible."""
+    """Percentage of creditQuota at which the trigger fires. May exceed 100."""
     action: TriggerAction
-    """Send a notification; also suspend the warehouses once their statements are done; or at once."""
+    """Action to take. NOTIFY sends a notification. SUSPEND also suspends the warehouses after running statements
+    finish. SUSPEND_IMMEDIATE suspends them immediately.
+    """
 
     def __str__(self) -> str:
         return f"{self.action} at {self.threshold}%"
@@ -138,17 +140,20 @@ def _check_no_comma(name: str) -> None:
 
 
 class ResourceMonitorSpec(SnowflakeSpec):
-    """A limit of the credits that warehouses or the account use, and what is done when it is reached."""
+    """A Snowflake resource monitor. It limits the credit usage of warehouses or the account and takes action at given
+    thresholds.
+    """
 
     name: OwnName = object_name()
-    """The monitor's name as it is stored: case kept, never folded."""
+    """Name of the resource monitor in Snowflake. Case-sensitive."""
     credit_quota: int | None = prop("CREDIT_QUOTA", show="credit_quota", codec=_CreditsCodec(), reset=TO_NULL, ge=1)
-    """Credits of an interval. Without it there is no limit."""
+    """Number of credits allowed per interval. If unset, there is no limit."""
     frequency: Literal["MONTHLY", "DAILY", "WEEKLY", "YEARLY", "NEVER"] | None = prop(
         "FREQUENCY", show="frequency", codec=Choice(quoted=False), reset=KEEP
     )
-    """How often the used credits go back to 0, which is at 00:00 UTC; by itself at the start of each month. Removed,
-    the live schedule stays."""
+    """Interval at which credit usage resets to 0, at 00:00 UTC. Defaults to the start of each month. Removing the field
+    keeps the current schedule.
+    """
     start_timestamp: Text | None = prop(
         "START_TIMESTAMP",
         show="start_time",
@@ -159,8 +164,9 @@ class ResourceMonitorSpec(SnowflakeSpec):
         pattern=rf"^({IMMEDIATELY}|{_TIMESTAMP_PATTERN})$",
         max_length=16,
     )
-    """When the first interval begins: YYYY-MM-DD HH:MI in UTC, a time to come, or IMMEDIATELY. It is sent when it or
-    frequency changes, and then the used credits may go back to 0."""
+    """Start of the first interval: a future time as YYYY-MM-DD HH:MI in UTC, or IMMEDIATELY. It is applied only when
+    this field or frequency changes, which may reset credit usage to 0.
+    """
     end_timestamp: Text | None = prop(
         "END_TIMESTAMP",
         show="end_time",
@@ -170,7 +176,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
         pattern=f"^{_TIMESTAMP_PATTERN}$",
         max_length=16,
     )
-    """When the warehouses are suspended, whatever they have used: YYYY-MM-DD HH:MI in UTC."""
+    """Time at which the warehouses are suspended regardless of usage, as YYYY-MM-DD HH:MI in UTC."""
     notify_users: list[Annotated[Name, Names("USER", "use")]] | None = prop(
         "NOTIFY_USERS",
         show="notify_users",
@@ -181,10 +187,11 @@ class ResourceMonitorSpec(SnowflakeSpec):
         check=_check_no_comma,
         max_length=100,
     )
-    """Users that are told by e-mail, at an address that they have verified; at most 5 that are no administrators. For
-    warehouses only: a monitor of the account tells administrators alone."""
+    """Users to notify by email. Each needs a verified email address, and at most 5 may be non-administrators. Applies
+    to warehouse monitors only. An account monitor notifies only administrators.
+    """
     notify_user_refs: list[Reference] | None = ref("User", resolves_to="notify_users", max_length=100)
-    """The Users to tell, in place of their names."""
+    """References to User resources. Alternative to notifyUsers."""
     triggers: list[Trigger] | None = prop(
         "TRIGGERS",
         operator=" ",
@@ -195,7 +202,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
         min_length=1,
         max_length=7,
     )
-    """What is done at which part of creditQuota: at most 5 times NOTIFY, once SUSPEND and once SUSPEND_IMMEDIATE."""
+    """Actions to take at percentages of creditQuota. At most 5 NOTIFY, 1 SUSPEND and 1 SUSPEND_IMMEDIATE triggers."""
 
 
 def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:

@@ -119,7 +119,7 @@ _StageDirectory = Annotated[str, Names("STAGE", "use", lambda text: _parse_direc
 
 
 class StreamlitSpec(InSchemaSpec):
-    """An app in Python that people open in Snowsight."""
+    """A Streamlit app: a Python application that users open in Snowsight."""
 
     from_: _StageDirectory | None = custom(
         alter=_add_live_version,
@@ -136,10 +136,11 @@ class StreamlitSpec(InSchemaSpec):
         min_length=1,
         max_length=2048,
     )
-    """Directory that the app's files are copied from, once, when it is made: @DB.SCHEMA.STAGE/app. Later changes there
-    change nothing. Freehold adds the live version, without which only the app's owner can open it."""
+    """Stage directory from which the app's files are copied at creation, such as @DB.SCHEMA.STAGE/app. Later changes to
+    these files have no effect. Freehold also adds a live version, without which only the owner can open the app.
+    """
     stage_ref: Reference | None = ref("InternalStage", resolves_to="from_", qualified=True)
-    """InternalStage with the files at its root, in place of from."""
+    """Reference to an InternalStage resource that has the files at its root. Alternative to from."""
     root_location: _StageDirectory | None = _described_prop(
         "ROOT_LOCATION",
         observe=_observe_root_location,
@@ -150,7 +151,7 @@ class StreamlitSpec(InSchemaSpec):
         min_length=1,
         max_length=2048,
     )
-    """Directory that the app reads its files from, which is Snowflake's legacy way."""
+    """Stage directory from which the app reads its files. This is Snowflake's legacy deployment method."""
     main_file: Text | None = _described_prop(
         "MAIN_FILE",
         observe=_describe_column("main_file"),
@@ -158,13 +159,14 @@ class StreamlitSpec(InSchemaSpec):
         min_length=1,
         max_length=1024,
     )
-    """File that the app begins with. By default streamlit_app.py."""
+    """Entry point file of the app. Defaults to streamlit_app.py."""
     warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_check_uppercase
     )
-    """Warehouse that it runs on. Without one the app can be made, and doesn't run. Only names in capitals work."""
+    """Warehouse that runs the app. The name must be uppercase. Without a warehouse, the app is created but cannot run.
+    """
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
-    """The Warehouse, in place of its name."""
+    """Reference to a Warehouse resource. Alternative to warehouseName."""
     runtime_name: Text | None = _described_prop(
         "RUNTIME_NAME",
         observe=_describe_column("runtime_name"),
@@ -173,32 +175,33 @@ class StreamlitSpec(InSchemaSpec):
         min_length=1,
         max_length=256,
     )
-    """What it runs in: SYSTEM$WAREHOUSE_RUNTIME, as by default, or a container such as
-    SYSTEM$ST_CONTAINER_RUNTIME_PY3_11."""
+    """Runtime of the app: SYSTEM$WAREHOUSE_RUNTIME (the default) or a container runtime such as
+    SYSTEM$ST_CONTAINER_RUNTIME_PY3_11.
+    """
     compute_pool: Annotated[Name, Names("COMPUTE POOL", "use")] | None = _described_prop(
         "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
     )
-    """Compute pool that its container runs on."""
+    """Compute pool that runs the app's container."""
     compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
-    """The ComputePool, in place of its name."""
+    """Reference to a ComputePool resource. Alternative to computePool."""
     external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = _described_prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
         observe=_describe_column("external_access_integrations", empty=""),
         codec=handlers.IntegrationsCodec(),
         max_length=100,
     )
-    """Integrations that let it reach hosts outside of Snowflake."""
+    """External access integrations that allow the app to reach hosts outside Snowflake."""
     external_access_integration_refs: list[Reference] | None = unsupported(
         "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
     )
-    """ExternalAccessIntegrations, in place of their names."""
+    """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
     secrets: list[handlers.SecretUse] | None = _described_prop(
         "SECRETS",
         observe=_describe_column("external_access_secrets", empty=""),
         codec=handlers.SecretsCodec(),
         max_length=100,
     )
-    """Secrets that it may read, which one of the integrations must let through."""
+    """Snowflake secrets that the app can read. Each must be allowed by one of the externalAccessIntegrations."""
     imports: list[handlers.Import] | None = _described_prop(
         "IMPORTS",
         observe=_describe_column("import_urls", empty=""),
@@ -207,11 +210,13 @@ class StreamlitSpec(InSchemaSpec):
         check=handlers.parse_staged_file,
         max_length=500,
     )
-    """Files and directories on stages that it may import, such as @DB.SCHEMA.STAGE/code.zip. Not of a container."""
+    """Staged files and directories that the app can import, such as @DB.SCHEMA.STAGE/code.zip. Not supported with a
+    container runtime.
+    """
     title: Text | None = prop("TITLE", show="title", codec=Comment(), max_length=1024)
-    """What people see as its name."""
+    """Display name of the app."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the app."""
 
 
 _IS_CONTAINER_RUNTIME = "has(self.runtimeName) && self.runtimeName.contains('CONTAINER')"

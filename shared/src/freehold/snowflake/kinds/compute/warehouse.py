@@ -240,10 +240,10 @@ _RESET_GENERATION = Reset(
 
 
 class WarehouseSpec(SnowflakeSpec):
-    """A cluster of compute that runs queries."""
+    """A Snowflake virtual warehouse: a cluster of compute resources that runs queries."""
 
     name: OwnName = object_name()
-    """The warehouse's name as it is stored: case kept, never folded."""
+    """Name of the warehouse in Snowflake. Case-sensitive."""
     warehouse_type: Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"] | None = prop(
         "WAREHOUSE_TYPE",
         show="type",
@@ -252,41 +252,45 @@ class WarehouseSpec(SnowflakeSpec):
         clause=lambda value: None if value == INTERACTIVE else sql.sql("WAREHOUSE_TYPE = {v}", v=sql.literal(value)),
         recreate_when=lambda old, new: (old == INTERACTIVE) != (new == INTERACTIVE),
     )
-    """What the warehouse is made for. A change suspends it for a moment; no change leads to or from INTERACTIVE."""
+    """Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place to or from
+    INTERACTIVE.
+    """
     warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
-    """Compute power that a query gets. All spellings of Snowflake are understood. Removed, the live size stays."""
+    """Size of the warehouse, in any spelling that Snowflake uses. Removing the field keeps the current size."""
     max_cluster_count: int | None = prop(
         "MAX_CLUSTER_COUNT", show="max_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
     )
-    """Most clusters that run at once; larger sizes have fewer. Needs Enterprise edition."""
+    """Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition."""
     min_cluster_count: int | None = prop(
         "MIN_CLUSTER_COUNT", show="min_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
     )
-    """Fewest clusters that run while the warehouse does. Needs Enterprise edition."""
+    """Minimum number of clusters while the warehouse is running. Requires Enterprise Edition."""
     scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop("SCALING_POLICY", show="scaling_policy")
-    """Whether clusters start to avoid queues (STANDARD) or to be fully used (ECONOMY)."""
+    """Policy for starting clusters. STANDARD minimizes queuing, and ECONOMY keeps clusters fully loaded."""
     auto_suspend: int | None = prop(
         "AUTO_SUSPEND", show="auto_suspend", codec=Number(absent=0), reset=set_to(600), ge=0
     )
-    """Idle seconds before the warehouse stops. 0 means never; an interactive one takes a day or more."""
+    """Seconds of inactivity after which the warehouse is suspended. 0 means never. An interactive warehouse requires 0
+    or at least 86400.
+    """
     auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume")
-    """Whether a query starts a suspended warehouse."""
+    """Resumes a suspended warehouse when a query is submitted."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
-    """Create the warehouse suspended. Acts at creation only."""
+    """Creates the warehouse in the suspended state. Has no effect after creation."""
     resource_monitor: Annotated[Name, Names("RESOURCE MONITOR", "use")] | None = prop(
         "RESOURCE_MONITOR", show="resource_monitor", codec=Identifier(absent="null"), separate_statement=True
     )
-    """Resource monitor that watches the credits; setting it needs ACCOUNTADMIN."""
+    """Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN."""
     resource_monitor_ref: Reference | None = ref("ResourceMonitor", resolves_to="resource_monitor")
-    """ResourceMonitor to assign, in place of its name."""
+    """Reference to a ResourceMonitor resource. Alternative to resourceMonitor."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the warehouse."""
     enable_query_acceleration: bool | None = prop("ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration")
-    """Whether parts of queries may run on shared compute."""
+    """Enables the query acceleration service, which runs parts of queries on shared compute."""
     query_acceleration_max_scale_factor: int | None = prop(
         "QUERY_ACCELERATION_MAX_SCALE_FACTOR", show="query_acceleration_max_scale_factor", ge=0, le=100
     )
-    """Most acceleration as a multiple of the warehouse's size. 0 means no limit."""
+    """Maximum compute for query acceleration, as a multiple of the warehouse size. 0 means no limit."""
     resource_constraint: (
         Literal["MEMORY_1X", "MEMORY_1X_x86", "MEMORY_16X", "MEMORY_16X_x86", "MEMORY_64X", "MEMORY_64X_x86"] | None
     ) = prop(
@@ -296,23 +300,23 @@ class WarehouseSpec(SnowflakeSpec):
         reset=_RESET_CONSTRAINT,
         codec=Choice(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
     )
-    """Memory and processor of a Snowpark-optimized warehouse. Each is for certain sizes."""
+    """Memory and CPU architecture of a Snowpark-optimized warehouse. Each value supports only certain sizes."""
     generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION)
     """Hardware generation of a standard warehouse."""
     max_concurrency_level: int | None = parameter("MAX_CONCURRENCY_LEVEL", ge=1)
-    """Statements that run at once on a cluster before others queue."""
+    """Number of statements that a cluster runs concurrently before it queues further statements."""
     statement_queued_timeout_in_seconds: int | None = parameter("STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", ge=0)
-    """Seconds that a statement may queue. 0 means without limit."""
+    """Maximum time that a statement can be queued, in seconds. 0 means no limit."""
     statement_timeout_in_seconds: int | None = parameter("STATEMENT_TIMEOUT_IN_SECONDS", ge=0, le=604_800)
-    """Seconds that a statement may run. In an interactive warehouse at most 5."""
+    """Maximum time that a statement can run, in seconds. At most 5 for an interactive warehouse."""
     max_query_performance_level: (
         Literal["XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "XXXLARGE", "X4LARGE"] | None
     ) = prop("MAX_QUERY_PERFORMANCE_LEVEL", show="max_query_performance_level", codec=SIZE)
-    """Most compute that a query gets in an adaptive warehouse."""
+    """Maximum compute for a single query in an adaptive warehouse."""
     query_throughput_multiplier: int | None = prop(
         "QUERY_THROUGHPUT_MULTIPLIER", show="query_throughput_multiplier", ge=0
     )
-    """Throughput of an adaptive warehouse as a multiple, 2 or more. 0 means without limit."""
+    """Throughput multiplier of an adaptive warehouse. Must be at least 2, or 0 for no limit."""
     tables: list[Annotated[str, Field(max_length=1024), Names("TABLE", "use", split)]] | None = custom(
         alter=_alter_tables,
         observe=column("tables"),
@@ -321,15 +325,15 @@ class WarehouseSpec(SnowflakeSpec):
         clause=_tables_clause,
         max_length=1000,
     )
-    """Fully-qualified names of the tables that an interactive warehouse serves."""
+    """Fully qualified names of the tables that an interactive warehouse serves."""
     fallback_warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = parameter(
         "FALLBACK_WAREHOUSE", codec=Identifier()
     )
-    """Warehouse that takes the queries which an interactive one can't serve."""
+    """Warehouse that runs the queries that an interactive warehouse cannot serve."""
     fallback_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="fallback_warehouse")
-    """Warehouse to fall back to, in place of its name."""
+    """Reference to a Warehouse resource. Alternative to fallbackWarehouse."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the warehouse, as a map from tag name to value."""
 
 
 def _changes_type(diffs: Sequence[FieldDiff]) -> bool:

@@ -114,7 +114,7 @@ class ExportResource(Model):
     """A Freehold resource in the namespace of the FieldExport."""
 
     kind: SourceKind = immutable(required=True)
-    """Kind of the resource."""
+    """Kind of the source resource."""
     name: ObjectName = immutable(required=True)
     """Name of the resource."""
 
@@ -123,43 +123,46 @@ class ExportSource(Model):
     """The status field to export."""
 
     resource: ExportResource
-    """The resource."""
+    """Resource to read the value from. It must be in the same namespace."""
     path: Annotated[Text, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
-    """Field of its status, names with dots between them: `.status.showOutput.name`. What is no text is exported as
-    JSON; an item of a list can't be named."""
+    """Dot-separated path of the status field, such as `.status.showOutput.name`. Values other than strings are exported
+    as JSON. List indexes are not supported.
+    """
 
 
 class ExportTarget(Model):
     """The key to write, in the namespace of the FieldExport."""
 
     kind: Literal["ConfigMap", "Secret"] = immutable(required=True)
-    """ConfigMap or Secret. Sensitive fields go to Secrets alone."""
+    """Kind of the target: ConfigMap or Secret. Sensitive fields can only be exported to a Secret."""
     name: ObjectName = immutable(required=True)
-    """Its name. It is made if there is none, and goes with the last key if it was made so."""
+    """Name of the target. If it does not exist, Freehold creates it and deletes it again when its last key is removed.
+    """
     key: Annotated[Text, StringConstraints(pattern=r"^[-._a-zA-Z0-9]+$")] = immutable(
         required=True, min_length=1, max_length=253
     )
-    """Key in its data. One that is there already is left alone."""
+    """Data key to write. A key that already exists is not overwritten."""
 
 
 class FieldExportSpec(Model):
-    """One value of a resource's status, kept up to date in a key of a ConfigMap or Secret for those who need it."""
+    """Copies one value from a resource's status to a key in a ConfigMap or Secret and keeps it up to date."""
 
     from_: ExportSource = Field(alias="from")
-    """The value."""
+    """Status field to export."""
     to: ExportTarget
-    """The place."""
+    """ConfigMap or Secret key to write, in the same namespace."""
     refresh_interval: Duration = "2m"
-    """Time between looks at the place; the value itself is followed at once. 10s to 24h."""
+    """Interval at which the target is checked, from 10s to 24h. Changes to the source value are exported immediately.
+    """
 
 
 class FieldExportStatus(Status):
-    """What was exported last."""
+    """State of the last export."""
 
     last_exported_value_hash: str | None = None
-    """sha256 of the value, in hex."""
+    """Hex-encoded SHA-256 hash of the last exported value."""
     target: str | None = None
-    """The place, once something is to be written there: kind, name and key."""
+    """Kind, name and key of the target. Set once there is a value to write."""
 
 
 def _identities(spec: FieldExportSpec, resource: Key, account: str) -> tuple[Identity, ...]:

@@ -41,12 +41,12 @@ Script = Annotated[SqlText, StringConstraints(min_length=1, max_length=100_000)]
 
 
 class Expectation(Model):
-    """What a column holds."""
+    """Expected value of a result column."""
 
     column: Annotated[Text, StringConstraints(min_length=1, max_length=255)]
-    """Name of the column, in whatever case."""
+    """Name of the column. Case-insensitive."""
     value: Annotated[Text, StringConstraints(max_length=4096)]
-    """Its value as text, in whatever case. Empty stands for NULL, too."""
+    """Expected value as a string. Case-insensitive. An empty string also matches NULL."""
 
 
 def _context_database(spec: SQLStatementSpec) -> tuple[str, ...]:
@@ -57,13 +57,13 @@ class ScriptContext(Model):
     """Session context that resolves unqualified names and selects the warehouse."""
 
     database: Annotated[StoredName, Names("DATABASE", "use")] | None = None
-    """Database of the session."""
+    """Current database of the session."""
     schema_: Annotated[StoredName, Names("SCHEMA", "use", within=_context_database)] | None = Field(
         default=None, alias="schema"
     )
-    """Schema of the session, in that database."""
+    """Current schema of the session. Requires database."""
     warehouse: Annotated[StoredName, Names("WAREHOUSE", "use")] | None = None
-    """Warehouse of the session; by default the ProviderConfig's."""
+    """Warehouse of the session. Defaults to the warehouse of the ProviderConfig."""
 
 
 class SecretParameter(Model):
@@ -72,64 +72,75 @@ class SecretParameter(Model):
     name: ObjectName
     """Name of the Secret."""
     key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
-    """Key in it."""
+    """Key in the Secret."""
 
 
 class SQLStatementSpec(SnowflakeSpec):
-    """SQL that is run once, with a way to undo it and to see whether its effect is there; for what no kind makes."""
+    """Runs SQL once, with optional statements to verify and undo its effect. Use it for objects that no other kind
+    manages.
+    """
 
     execute: Script
-    """The statements, run in their order, each once. Another text is refused once they have run, unless the annotation
-    freehold.dev/force-new orders to run `revert` and then that."""
+    """Statements to run, in order and once each. After they have run, changes are rejected unless the
+    freehold.dev/force-new annotation confirms them. Freehold then runs `revert` followed by the new statements.
+    """
     revert: Script | None = None
-    """Statements that undo it: run when the resource is deleted, or before another text. Without them nothing is
-    undone. They may change at any time."""
+    """Statements that undo `execute`. They run when the resource is deleted and before a changed `execute`. If unset,
+    nothing is undone. Can be changed at any time.
+    """
     observe: Script | None = None
-    """One statement that only reads, and has rows while the effect is there. It decides whether anything is run."""
+    """A single read-only statement that returns rows while the effect of `execute` is present. Its result determines
+    whether any statements run.
+    """
     observe_expect: Annotated[list[Expectation], Field(max_length=100)] | None = None
-    """What one of these rows must hold, all of it; by default any row will do."""
+    """Column values that must all match in at least one row of `observe`. By default, any row matches."""
     update: Script | None = None
-    """Statements that are run when `observe` has rows, but none of them holds what is expected. Without them that is
-    only told."""
+    """Statements to run when `observe` returns rows but none matches observeExpect. If unset, the mismatch is only
+    reported.
+    """
     idempotent: bool = False
-    """Whether the statements may be run twice. Only then are they when it isn't known whether they have run, and when
-    their effect has disappeared without vanishedPolicy saying so."""
+    """Declares that the statements are safe to run more than once. Freehold then reruns them if their outcome is
+    unknown, and reruns them if their effect disappears even when vanishedPolicy does not ask for it.
+    """
     dangerous_allow_destructive: bool = False
-    """Needed for statements in `execute` and `update` that may lose something: DROP, TRUNCATE, DELETE, REMOVE,
-    CREATE OR REPLACE, INSERT OVERWRITE, EXECUTE IMMEDIATE."""
+    """Allows destructive statements in `execute` and `update`: DROP, TRUNCATE, DELETE, REMOVE, CREATE OR REPLACE,
+    INSERT OVERWRITE and EXECUTE IMMEDIATE.
+    """
     context: ScriptContext | None = None
     """Database, schema and warehouse of the session."""
     timeout_seconds: int | None = Field(default=None, ge=1, le=540)
-    """Time limit of each statement; by default the installation's, 60. What takes longer is a task's work."""
+    """Timeout of each statement, in seconds. Defaults to the installation's statement timeout, which is 60 by default.
+    Use a Task for long-running work.
+    """
     secret_parameters: list[SecretParameter] | None = unsupported(
         "Snowflake tells the values of bind variables to all who log in as the same user (BIND_VALUES): leave it "
         "out, and send what holds a secret by hand"
     )
-    """Values from Secrets for the statements."""
+    """Values from Secrets to bind in the statements."""
 
 
 class ObserveResult(Model):
-    """What `observe` showed."""
+    """Result of the `observe` statement."""
 
     row_count: int
-    """Rows; at most 10000 are counted."""
+    """Number of rows returned, counted up to 10000."""
     matched: bool
-    """Whether the effect is there."""
+    """True if the effect of `execute` is present."""
 
 
 class SQLStatementStatus(Status):
-    """What has been run. The statements themselves, and what they answer, are told nowhere."""
+    """Execution state. The statements and their results are never reported."""
 
     account: str | None = None
-    """The account that they run in, as ORGANIZATION.ACCOUNT."""
+    """Account in which the statements run, as ORGANIZATION.ACCOUNT."""
     execute_hash: str | None = None
-    """Hash of the text that has run."""
+    """Hash of the `execute` value that was run."""
     statements_run: str | None = None
-    """How many of its statements have run, as in `2 of 3`."""
+    """Number of statements that have run, such as `2 of 3`."""
     observe_result: ObserveResult | None = None
-    """What `observe` showed last."""
+    """Most recent result of `observe`."""
     plan: list[str] | None = None
-    """What would be run if the controllers didn't run in mode ReadOnly."""
+    """Actions that would be taken if the controllers were not in ReadOnly mode."""
 
 
 def statement_timeout(spec: SQLStatementSpec) -> timedelta | None:

@@ -44,21 +44,21 @@ from freehold.snowflake.model.steps import Step
 
 
 class ReplicationTarget(Model):
-    """An account that the database is replicated to."""
+    """An account to which the database can be replicated."""
 
     account_identifier: AccountIdentifier
-    """The account as ORGANIZATION.ACCOUNT."""
+    """Identifier of the account, as ORGANIZATION.ACCOUNT."""
     with_failover: bool = False
-    """Whether the database may fail over to it."""
+    """Allows the database to fail over to this account."""
 
 
 class Replication(Model):
     """The accounts that can hold a replica."""
 
     enable_to_accounts: list[ReplicationTarget] = Field(min_length=1, max_length=100)
-    """All accounts that may replicate the database; others are taken off."""
+    """Complete list of accounts that can replicate the database. Replication to unlisted accounts is disabled."""
     ignore_edition_check: bool = False
-    """Allow an account of a lower edition."""
+    """Allows replication to accounts on a lower Snowflake edition."""
 
 
 ReplicationAccounts = tuple[frozenset[str], frozenset[str]]
@@ -123,14 +123,16 @@ def _to_accounts_clause(verb: str, accounts: frozenset[str], suffix: str = "") -
 
 
 class DatabaseSpec(ContainerSpec):
-    """A database: the outermost container of schemas and their objects."""
+    """A Snowflake database: the top-level container of schemas and their objects."""
 
     name: OwnName = object_name()
-    """The database's name as it is stored: case kept, never folded."""
+    """Name of the database in Snowflake. Case-sensitive."""
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
-    """Without Fail-safe, and with at most one day of Time Travel."""
+    """Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel."""
     drop_public_schema_on_creation: bool | None = action()
-    """Drop the schema PUBLIC that every new database has. Acts once, right after creation, while PUBLIC is empty."""
+    """Drops the default PUBLIC schema. Applied once, right after the database is created, and only if the schema is
+    empty.
+    """
     replication: Replication | None = custom(
         alter=_alter_replication,
         observe=_observe_replication,
@@ -138,11 +140,11 @@ class DatabaseSpec(ContainerSpec):
         codec=ReplicationCodec(),
         details=tuple(query.name for query in REPLICATION_QUERIES),
     )
-    """Replication to other accounts of the organization; needs ACCOUNTADMIN."""
+    """Replication to other accounts in the organization. Requires ACCOUNTADMIN."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the database."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the database, as a map from tag name to value."""
 
 
 def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:

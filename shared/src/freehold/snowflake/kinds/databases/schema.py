@@ -41,16 +41,16 @@ def _alter_managed_access(target: Target, desired: bool | None, _observed: objec
 
 
 class SchemaSpec(ContainerSpec):
-    """A schema: the container of tables, views, stages, tasks and the other objects of a database."""
+    """A Snowflake schema: a container of tables, views, stages, tasks and other objects in a database."""
 
     database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = immutable()
-    """The database's stored name. A single part: dots and quotes belong to the name."""
+    """Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the name."""
     database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
-    """The Database that holds the schema, in place of its name."""
+    """Reference to the Database resource that contains the schema. Alternative to databaseName."""
     name: OwnName = object_name()
-    """The schema's name as it is stored: case kept, never folded."""
+    """Name of the schema in Snowflake. Case-sensitive."""
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
-    """Without Fail-safe, and with at most one day of Time Travel."""
+    """Creates a transient schema, which has no Fail-safe and at most 1 day of Time Travel."""
     managed_access: bool | None = custom(
         alter=_alter_managed_access,
         observe=option("MANAGED ACCESS"),
@@ -59,13 +59,15 @@ class SchemaSpec(ContainerSpec):
         clause=lambda value: sql.keywords("WITH MANAGED ACCESS") if value else None,
         position=ClausePosition.AFTER_NAME,
     )
-    """Leave all grants on objects inside to the schema's owner; owners of the objects can't grant any more."""
+    """Enables managed access. The schema owner then manages grants on objects in the schema, and object owners cannot
+    grant privileges.
+    """
     pipe_execution_paused: bool | None = parameter("PIPE_EXECUTION_PAUSED")
-    """Whether all pipes inside are paused."""
+    """Pauses all pipes in the schema."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the schema."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the schema, as a map from tag name to value."""
 
 
 SCHEMA = ObjectKind(

@@ -68,13 +68,16 @@ def _replica_clause(value: str) -> Sql:
 
 
 class SecondaryDatabaseSpec(ContainerSpec):
-    """A replica of another account's database, which can only be read. It has what the primary had when it was last
-    refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from a task."""
+    """A read-only replica of a database in another account. It contains the primary's data as of the last refresh and
+    is empty before the first. To refresh it, set refresh or run ALTER DATABASE ... REFRESH from a task.
+    """
 
     name: OwnName = object_name()
-    """The database's name as it is stored: case kept, never folded. The primary's own name keeps views in it whole."""
+    """Name of the database in Snowflake. Case-sensitive. Use the name of the primary so that views with qualified
+    references keep working.
+    """
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
-    """Without Fail-safe, and with at most one day of Time Travel."""
+    """Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel."""
     as_replica_of: Annotated[str, Names("PRIMARY DATABASE", "use", _parse_primary)] = prop(
         "AS REPLICA OF",
         observe=_observe_primary,
@@ -89,18 +92,20 @@ class SecondaryDatabaseSpec(ContainerSpec):
         min_length=1,
         max_length=1024,
     )
-    """The primary database, as ORGANIZATION.ACCOUNT.DATABASE with parts quoted where they must be. Its account must
-    allow this one: ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS."""
+    """Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Quote the parts as in SQL. The primary's account must allow
+    this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS.
+    """
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the database."""
     refresh: Text | None = custom(
         alter=lambda replica, _desired, _observed: (replica.alter(sql.keywords("REFRESH")),),
         reset=KEEP,
         min_length=1,
         max_length=256,
     )
-    """Any text, such as a date: the replica is refreshed when it is first set, and whenever it changes. A statement may
-    run for 60 seconds; leave what takes longer to a task."""
+    """Arbitrary string, such as a date. Setting or changing it refreshes the replica. The statement can run for 60
+    seconds, so use a task for longer refreshes.
+    """
 
 
 def _unmanageable_reason(observation: Observation) -> str | None:

@@ -83,10 +83,12 @@ def _account_diff(
 
 
 class ShareSpec(SnowflakeSpec):
-    """A share of this account, by which others read what is granted to it. Its objects are GrantPrivilegesToShares."""
+    """A Snowflake share, which gives other accounts read access to objects. Add objects with GrantPrivilegesToShare
+    resources.
+    """
 
     name: OwnName = object_name()
-    """The share's name as it is stored: case kept, never folded."""
+    """Name of the share in Snowflake. Case-sensitive."""
     secure_objects_only: bool | None = prop(
         "SECURE_OBJECTS_ONLY",
         show="secure_objects_only",
@@ -94,9 +96,9 @@ class ShareSpec(SnowflakeSpec):
         reset=KEEP,
         recreate_when=lambda old, new: (old is False) != (new is False),
     )
-    """Whether only secure views may be in it, as is the default. It is decided when the share is made."""
+    """Allows only secure views in the share. Defaults to true. Can only be set at creation."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the share."""
     accounts: list[AccountIdentifier] | None = items(
         str,
         diff=_diff_accounts,
@@ -107,13 +109,15 @@ class ShareSpec(SnowflakeSpec):
         default=None,
         max_length=1000,
     )
-    """All accounts that may use it, as ORGANIZATION.ACCOUNT; others are taken off. They are added once the share has a
-    database, which is looked for at every resync."""
+    """Complete list of consumer accounts, as ORGANIZATION.ACCOUNT. Unlisted accounts are removed. Accounts are added
+    once the share has a database, which is checked at every resync.
+    """
     share_restrictions: bool | None = Field(default=None)
-    """Set to false to add accounts of a lower edition to a share of a Business Critical account, which takes the
-    privilege OVERRIDE SHARE RESTRICTIONS."""
+    """Set to false to let a Business Critical account share with accounts on a lower edition. This requires the
+    OVERRIDE SHARE RESTRICTIONS privilege.
+    """
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the share, as a map from tag name to value."""
 
 
 def _validate(spec: ShareSpec) -> Iterator[str]:

@@ -65,10 +65,12 @@ def _from_share_clause(value: str) -> Sql:
 
 
 class SharedDatabaseSpec(ContainerSpec):
-    """A database that another account offers by a share: it can only be read, and keeps all but its comment."""
+    """A read-only database created from another account's share or listing. Only its comment can be changed after
+    creation.
+    """
 
     name: OwnName = object_name()
-    """The database's name as it is stored: case kept, never folded."""
+    """Name of the database in Snowflake. Case-sensitive."""
     from_share: Annotated[str, Names("INBOUND SHARE", "use", _parse_share)] | None = prop(
         "FROM SHARE",
         show="origin",
@@ -79,8 +81,9 @@ class SharedDatabaseSpec(ContainerSpec):
         min_length=1,
         max_length=1024,
     )
-    """The share, as ORGANIZATION.ACCOUNT.SHARE; the older form LOCATOR.SHARE is understood. A share makes one database
-    in an account."""
+    """Source share, as ORGANIZATION.ACCOUNT.SHARE or in the legacy form LOCATOR.SHARE. An account can create only one
+    database from each share.
+    """
     from_listing: Annotated[str, Names("LISTING", "use")] | None = Field(
         default=None,
         json_schema_extra=Property(
@@ -93,18 +96,19 @@ class SharedDatabaseSpec(ContainerSpec):
         min_length=1,
         max_length=1024,
     )
-    """Global name of a listing, such as GZTSZ290BVA2; no parameter or comment goes with it. Snowflake doesn't tell it
-    afterwards, so that a database which is adopted may be from any share."""
+    """Global name of the source listing, such as GZTSZ290BVA2. Cannot be combined with parameters or a comment.
+    Snowflake does not report the listing, so an adopted database may come from any share.
+    """
     data_retention_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect here."""
+    """Has no effect on a shared database."""
     max_data_extension_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect here."""
+    """Has no effect on a shared database."""
     metric_level: Literal["ALL", "NONE"] | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect here."""
+    """Has no effect on a shared database."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the database."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the database, as a map from tag name to value."""
 
 
 def _check_health(observation: Observation) -> Pending | None:

@@ -31,9 +31,11 @@ class Argument(Model):
     """An argument of a policy."""
 
     name: PartName
-    """Its name as it is stored. The body names one in lower case, or with blanks, in double quotes."""
+    """Name of the argument. Case-sensitive. The body must double-quote a name that contains lowercase letters or
+    spaces.
+    """
     type: Text = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
-    """Its data type."""
+    """Data type of the argument."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,22 +36,25 @@ def _observe_exempt(observation: Observation) -> object:
 
 
 class MaskingPolicySpec(InSchemaSpec):
-    """An expression that stands in for the values of columns, for those who may not see them."""
+    """A Snowflake masking policy. It replaces column values with the result of an expression to hide them from
+    unauthorized users.
+    """
 
     signature: list[Argument] = _policy_body.signature()
-    """Its arguments: first the value that it masks, then values of further columns that it decides by."""
+    """Arguments of the policy. The first is the value to mask. Any others are columns used for conditional masking."""
     return_data_type: Text | None = _policy_body.returns()
-    """Type of the masked value. By default that of the first argument, which it must agree with but for its length."""
+    """Data type of the masked value. Defaults to the type of the first argument and must match it, except for length.
+    """
     body: SqlText = _policy_body.body("COMMENT", _EXEMPT)
-    """The expression that is shown in place of the value."""
+    """SQL expression whose result is returned instead of the column value."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the policy."""
     exempt_other_policies: bool | None = clause(
         _EXEMPT, change=Change.RECREATE, observe=_observe_exempt, source="show.options", server_default=False
     )
-    """Whether row access policies and other masking policies may refer to columns that it masks."""
+    """Allows row access policies and other masking policies to reference columns that this policy masks."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the policy, as a map from tag name to value."""
 
 
 def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:

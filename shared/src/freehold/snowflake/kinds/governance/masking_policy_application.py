@@ -61,28 +61,32 @@ def _observe_using(observation: Observation) -> object:
 
 
 class MaskingPolicyApplicationSpec(SnowflakeSpec):
-    """The masking policy of one column, which has one at most. A Table or View whose columns name policies themselves
-    is another way to the same: use one of the two for a column."""
+    """Attaches a masking policy to a column. A column can have only one masking policy. Do not also set a policy for
+    the same column in a Table or View resource.
+    """
 
     policy_name: Annotated[str, Names("MASKING POLICY", "use", split)] | None = prop(
         _MASKING, show=_POLICY_COLUMN, codec=_PolicyNameCodec(), check=split_in_schema, min_length=1, max_length=1024
     )
-    """The policy by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME. Another one takes its place in one
-    statement, so that the column is never bare."""
+    """Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. A change replaces the
+    policy in a single statement, so the column is never unmasked.
+    """
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy_name", qualified=True)
-    """The MaskingPolicy, in place of its name."""
+    """Reference to a MaskingPolicy resource. Alternative to policyName."""
     object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = immutable(default="TABLE")
-    """What has the column. The policy of a materialized view is given when that is made."""
+    """Type of the object that contains the column. Policies on a materialized view must be set when the view is
+    created.
+    """
     table_name: Annotated[str, Names(attrgetter("object_type"), "attachTo", split)] | None = qualified_name(
         split_in_schema
     )
-    """The table or view by its fully-qualified name: DATABASE.SCHEMA.NAME."""
+    """Fully qualified name of the table or view, as DATABASE.SCHEMA.NAME."""
     table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
-    """The Table, in place of its name."""
+    """Reference to a Table resource. Alternative to tableName."""
     view_ref: Reference | None = ref("View", resolves_to="table_name", parent=True, qualified=True)
-    """The View, in place of its name, with objectType VIEW."""
+    """Reference to a View resource. Alternative to tableName. Requires objectType VIEW."""
     column_name: PartName = object_name()
-    """Stored name of the column."""
+    """Name of the column in Snowflake. Case-sensitive."""
     using_columns: list[PartName] | None = prop(
         "USING",
         observe=_observe_using,
@@ -92,11 +96,11 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
         min_length=1,
         max_length=100,
     )
-    """Columns that the policy is given, the masked one first. By default the masked one alone."""
+    """Columns passed to the policy. The first must be the masked column. Defaults to the masked column only."""
     force: bool | None = unsupported(
         "a policy of Freehold's own is replaced anyway, and anybody else's never: leave it out"
     )
-    """Replace a policy."""
+    """Replaces an existing policy."""
 
 
 def _bindings(spec: MaskingPolicyApplicationSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -14,16 +14,16 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class RowAccessPolicySpec(InSchemaSpec):
-    """A condition that says of each row who may see it."""
+    """A Snowflake row access policy: a condition that determines which rows a user can see."""
 
     signature: list[Argument] = _policy_body.signature("BOOLEAN")
-    """Its arguments: the values of the columns that it decides by."""
+    """Arguments of the policy: the column values that the condition evaluates."""
     body: SqlText = _policy_body.body("COMMENT")
-    """The condition, which is true for the rows that are seen."""
+    """Boolean SQL expression that is true for visible rows."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the policy."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the policy, as a map from tag name to value."""
 
 
 ROW_ACCESS_POLICY = ObjectKind(

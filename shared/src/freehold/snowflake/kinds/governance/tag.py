@@ -218,7 +218,7 @@ def _policy_list(items: Collection[AttachedPolicy], suffix: str = "") -> Sql:
 
 
 class TagSpec(InSchemaSpec):
-    """A word with values that objects and columns can have, for people and for policies."""
+    """A Snowflake tag: a label with a value that can be set on objects and columns, for classification and policies."""
 
     allowed_values: list[TagValue] | None = diffed(
         _diff_allowed_values,
@@ -230,7 +230,8 @@ class TagSpec(InSchemaSpec):
         min_length=1,
         max_length=5000,
     )
-    """The values that it can have; any, when this is left out. What has a value that leaves the list keeps it."""
+    """Values that the tag can have. If unset, any value is allowed. Objects keep a value that is removed from the list.
+    """
     no_allowed_values: bool | None = diffed(
         _diff_no_allowed_values,
         codec=_NoAllowedValuesCodec(),
@@ -239,7 +240,7 @@ class TagSpec(InSchemaSpec):
         clause=lambda value: _allowed_values_clause([_PLACEHOLDER]) if value else None,
         position=ClausePosition.AFTER_NAME,
     )
-    """Whether it can have no value at all, so that nobody can set it."""
+    """Allows no values, so that the tag cannot be set on any object."""
     propagate: Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"] | None = diffed(
         _diff_propagate,
         codec=_PropagateCodec(quoted=False),
@@ -247,8 +248,9 @@ class TagSpec(InSchemaSpec):
         source="show.propagate",
         clause=_propagate_clause,
     )
-    """Whether it goes along to what is made from what it is set on. Needs Enterprise Edition. What it has reached keeps
-    it when this changes."""
+    """Controls whether the tag propagates to objects derived from a tagged object. Requires Enterprise Edition.
+    Changing it does not remove tags that were already propagated.
+    """
     on_conflict: Text | None = diffed(
         _diff_on_conflict,
         codec=Codec(),
@@ -258,7 +260,9 @@ class TagSpec(InSchemaSpec):
         min_length=1,
         max_length=256,
     )
-    """The value where several meet: a text, or ALLOWED_VALUES_SEQUENCE for the one that allowedValues lists first."""
+    """Value to use when propagated values conflict: a string, or ALLOWED_VALUES_SEQUENCE to use the conflicting value
+    that is listed first in allowedValues.
+    """
     masking_policies: (
         list[Annotated[str, StringConstraints(min_length=1, max_length=1024), Names("MASKING POLICY", "use", split)]]
         | None
@@ -271,14 +275,15 @@ class TagSpec(InSchemaSpec):
         check=split_in_schema,
         max_length=50,
     )
-    """Masking policies of the columns that have the tag, at most one a data type, each by its fully-qualified name.
-    Those that others have set are told and left alone; while there are any, the tag can't be dropped."""
+    """Fully qualified names of the masking policies for columns with this tag, at most one per data type. Policies
+    attached by others are reported but not removed, and they block dropping the tag.
+    """
     masking_policy_refs: list[Reference] | None = ref(
         "MaskingPolicy", resolves_to="masking_policies", qualified=True, max_length=50
     )
-    """The MaskingPolicies, in place of their names."""
+    """References to MaskingPolicy resources. Alternative to maskingPolicies."""
     comment: Text | None = comment(separate_statement=True)
-    """A note for people."""
+    """Comment on the tag."""
 
 
 def _validate(spec: TagSpec) -> Iterator[str]:

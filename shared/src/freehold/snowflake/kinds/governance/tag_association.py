@@ -49,7 +49,7 @@ class TaggedReference(ReferenceWithKind):
     """Reference to a resource that manages a taggable object."""
 
     kind: Annotated[str, object_references.kinds_for_types(get_args(TaggableType), exclude=("SecondaryDatabase",))]
-    """Its kind."""
+    """Kind of the referenced resource."""
 
 
 def _named_type(spec: TagAssociationSpec) -> str:
@@ -58,26 +58,33 @@ def _named_type(spec: TagAssociationSpec) -> str:
 
 
 class TagAssociationSpec(SnowflakeSpec):
-    """The value of a tag on one object or column. To see it, the session needs a warehouse."""
+    """Sets the value of a tag on one object or column. Freehold's session needs a warehouse to observe the value."""
 
     tag_name: Annotated[str, Names("TAG", "use", split)] | None = qualified_name(split_in_schema)
-    """The tag by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    """Fully qualified name of the tag, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     tag_ref: Reference | None = ref("Tag", resolves_to="tag_name", parent=True, qualified=True)
-    """The Tag, in place of its name."""
+    """Reference to a Tag resource. Alternative to tagName."""
     tag_value: Text = prop("TAG", show="tag_value", codec=Codec(), required=True, min_length=1, max_length=256)
-    """The value: one of the tag's allowedValues, where it has such."""
+    """Value of the tag. Must be one of the tag's allowedValues, if it has any."""
     object_type: TaggableType = fields.object_name()
-    """What has it. A COLUMN is one of the table or view in objectName. The ACCOUNT is that of the ProviderConfig and
-    needs no name; all its objects inherit the value, so that allowedDatabases and allowedSchemas must allow all."""
+    """Type of the object to tag. For COLUMN, objectName is the table or view. ACCOUNT tags the ProviderConfig's account
+    and needs no name. All objects inherit an account's tag, so allowedDatabases and allowedSchemas must then allow
+    everything.
+    """
     object_name: Annotated[str, Names(_named_type, "attachTo", split_signature)] | None = immutable(
         min_length=1, max_length=4096
     )
-    """The object by its full name as SQL reads it: WH, DB.SCHEMA or DB.SCHEMA.TABLE, with argument types for a function
-    or procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
+    """Fully qualified name of the object, such as WH, DB.SCHEMA or DB.SCHEMA.TABLE. For a function or procedure, add
+    the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive.
+    """
     object_ref: TaggedReference | None = immutable()
-    """The resource whose object has it, in place of its name: a Table or View for a COLUMN."""
+    """Reference to the resource that manages the object. Alternative to objectName. For COLUMN, refer to a Table or
+    View.
+    """
     column_name: PartName | None = immutable()
-    """Stored name of the column, with objectType COLUMN, or ICEBERG TABLE for a column of such a table."""
+    """Name of the column in Snowflake. Case-sensitive. Use it with objectType COLUMN, or with ICEBERG TABLE for a
+    column of an Iceberg table.
+    """
 
 
 def _bindings(spec: TagAssociationSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -42,14 +42,14 @@ class AccountObjectReference(ReferenceWithKind):
     """Reference to a resource that manages an account-level securable."""
 
     kind: Annotated[str, object_references.kinds_for_types(keywords(_IN_ACCOUNT))]
-    """Its kind."""
+    """Kind of the referenced resource."""
 
 
 class SchemaObjectReference(ReferenceWithKind):
     """Reference to a resource that manages a schema-level securable."""
 
     kind: Annotated[str, object_references.kinds_for_types(keywords(_IN_SCHEMAS))]
-    """Its kind."""
+    """Kind of the referenced resource."""
 
 
 class OnAccountObject(Model):
@@ -57,11 +57,11 @@ class OnAccountObject(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("objectName", "objectRef")))
     object_type: AccountObjectType
-    """What it is."""
+    """Type of the object."""
     object_name: Annotated[Name, Names(attrgetter("object_type"), "grantOn")] | None = None
-    """Its stored name."""
+    """Name of the object in Snowflake. Case-sensitive."""
     object_ref: AccountObjectReference | None = None
-    """The resource that declares it, in place of its name."""
+    """Reference to the resource that manages the object. Alternative to objectName."""
 
 
 class OnSchema(Model):
@@ -82,20 +82,21 @@ class OnSchema(Model):
     schema_name: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = checked(
         split_in_database, default=None, min_length=1, max_length=1024
     )
-    """The schema, as DATABASE.SCHEMA; names in double quotes keep their case."""
+    """Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive."""
     schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True, qualified=True)
-    """The Schema, in place of its name."""
+    """Reference to a Schema resource. Alternative to schemaName."""
     all_schemas_in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
-    """Stored name of the database all of whose schemas are meant: each is granted on by itself, a new one at the next
-    resync."""
+    """Selects all existing schemas in this database. Case-sensitive. Each schema gets a separate grant, and new schemas
+    get theirs at the next resync.
+    """
     all_schemas_in_database_ref: Reference | None = ref("Database", resolves_to="all_schemas_in_database", parent=True)
-    """That Database, in place of its name."""
+    """Reference to a Database resource. Alternative to allSchemasInDatabase."""
     future_schemas_in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
-    """Stored name of the database whose schemas to come are meant."""
+    """Selects future schemas in this database. Case-sensitive."""
     future_schemas_in_database_ref: Reference | None = ref(
         "Database", resolves_to="future_schemas_in_database", parent=True
     )
-    """That Database, in place of its name."""
+    """Reference to a Database resource. Alternative to futureSchemasInDatabase."""
 
 
 class AllObjects(Model):
@@ -105,24 +106,24 @@ class AllObjects(Model):
         json_schema_extra=with_cel_rules(exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"))
     )
     object_type_plural: BulkPlural
-    """What they are."""
+    """Type of the objects, in plural form, such as TABLES."""
     in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
-    """Stored name of the database."""
+    """Name of the database in Snowflake. Case-sensitive."""
     in_database_ref: Reference | None = ref("Database", resolves_to="in_database", parent=True)
-    """The Database, in place of its name."""
+    """Reference to a Database resource. Alternative to inDatabase."""
     in_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = checked(
         split_in_database, default=None, min_length=1, max_length=1024
     )
-    """The schema, as DATABASE.SCHEMA; names in double quotes keep their case."""
+    """Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive."""
     in_schema_ref: Reference | None = ref("Schema", resolves_to="in_schema", parent=True, qualified=True)
-    """The Schema, in place of its name."""
+    """Reference to a Schema resource. Alternative to inSchema."""
 
 
 class FutureObjects(AllObjects):
     """Selects future objects of a type in a database or schema."""
 
     object_type_plural: FuturePlural
-    """What they are."""
+    """Type of the objects, in plural form, such as TABLES."""
 
 
 class InheritedObjects(FutureObjects):
@@ -135,7 +136,7 @@ class InheritedObjects(FutureObjects):
         )
     )
     in_account: bool | None = None
-    """Whether those of every database are meant. For account roles alone."""
+    """Selects the objects in every database of the account. Supported for account roles only."""
 
 
 class OnSchemaObject(Model):
@@ -148,22 +149,25 @@ class OnSchemaObject(Model):
         )
     )
     object_type: SchemaObjectType | None = None
-    """What it is."""
+    """Type of the object."""
     object_name: Annotated[str, Names(attrgetter("object_type"), "grantOn", split_signature)] | None = Field(
         default=None, min_length=1, max_length=4096
     )
-    """The object, as DATABASE.SCHEMA.NAME, with argument types for a function or procedure: DB.S.F(NUMBER, VARCHAR).
-    Names in double quotes keep their case."""
+    """Name of the object, as DATABASE.SCHEMA.NAME. For a function or procedure, add the argument types: DB.S.F(NUMBER,
+    VARCHAR). Double-quoted parts are case-sensitive.
+    """
     object_ref: SchemaObjectReference | None = None
-    """The resource that declares it, in place of its name."""
+    """Reference to the resource that manages the object. Alternative to objectName."""
     all: AllObjects | None = None
-    """All objects of a type that are there: each is granted on by itself, a new one at the next resync. What others
-    have granted on one of them stays theirs."""
+    """Selects all existing objects of a type. Each object gets a separate grant, and new objects get theirs at the next
+    resync. Grants that others made on these objects are not taken over.
+    """
     future: FutureObjects | None = None
-    """All objects of a type that are yet to come."""
+    """Selects future objects of a type."""
     inherited: InheritedObjects | None = None
-    """All objects of a type, now and to come, by one inherited grant, which can't be passed on. It is a preview: the
-    account's FEATURE_RBAC_INHERITED_GRANTS must be ENABLED."""
+    """Selects existing and future objects of a type with a single inherited grant, which does not support the grant
+    option. This Snowflake preview feature requires FEATURE_RBAC_INHERITED_GRANTS to be ENABLED on the account.
+    """
 
 
 _privileges_field = partial(Field, min_length=1, max_length=100, json_schema_extra={"x-kubernetes-list-type": "set"})
@@ -173,20 +177,27 @@ class PrivilegesSpec(SnowflakeSpec):
     """Base spec for a grant of privileges."""
 
     privileges: list[Privilege] = _privileges_field()
-    """The privileges, such as SELECT. Each is granted, watched and taken back by itself; others are left alone."""
+    """Privileges to grant, such as SELECT. Each is granted, checked for drift and revoked separately. Unlisted
+    privileges are not managed.
+    """
 
 
 class GrantSpec(PrivilegesSpec):
     """Base spec for a grant of privileges that supports the grant option."""
 
     privileges: list[Privilege] = _privileges_field(default_factory=list)
-    """The privileges, such as SELECT. Each is granted, watched and taken back by itself; others are left alone."""
+    """Privileges to grant, such as SELECT. Each is granted, checked for drift and revoked separately. Unlisted
+    privileges are not managed.
+    """
     all_privileges: bool | None = None
-    """All privileges on the object that this release knows, in place of a list: each is granted, watched and taken back
-    by itself. Which these are grows with releases. Not on the account, stages and tags."""
+    """Grants every privilege that this Freehold release knows for the object type. Alternative to privileges. Each is
+    granted, checked for drift and revoked separately, and later releases may add more. Not supported for the account,
+    stages or tags.
+    """
     with_grant_option: bool | None = grant_option()
-    """Whether they may be passed on. Leave it out in a managed access schema: nobody passes anything on there, and
-    Snowflake shows the option as false."""
+    """Allows the grantee to grant the privileges to other roles. Omit it in a managed access schema, where grantees
+    cannot grant privileges and Snowflake reports the option as false.
+    """
 
 
 PRIVILEGE_RULES = (

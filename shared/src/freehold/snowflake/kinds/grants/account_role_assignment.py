@@ -19,22 +19,22 @@ from freehold.snowflake.sql import bindings
 
 
 class AccountRoleAssignmentSpec(SnowflakeSpec):
-    """An account role that is granted to a role or to a user, who then has all that it has."""
+    """Grants an account role to another role or to a user. The grantee inherits all privileges of the role."""
 
     role_name: Annotated[Name, Names("ROLE", "grantOn")] | None = immutable()
-    """The role's stored name."""
+    """Name of the role to grant. Case-sensitive."""
     role_ref: Reference | None = ref("AccountRole", resolves_to="role_name", parent=True)
-    """The AccountRole, in place of its name."""
+    """Reference to the AccountRole resource to grant. Alternative to roleName."""
     to_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
-    """Stored name of the role that gets it."""
+    """Name of the grantee role in Snowflake. Case-sensitive."""
     to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
-    """The AccountRole that gets it, in place of its name."""
+    """Reference to the grantee AccountRole resource. Alternative to toRole."""
     to_user: Annotated[Name, Names("USER", "grantTo")] | None = immutable()
-    """Stored name of the user who gets it."""
+    """Name of the grantee user in Snowflake. Case-sensitive."""
     to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
-    """The User who gets it, in place of the name."""
+    """Reference to the grantee User resource. Alternative to toUser."""
     with_grant_option: bool | None = grant_option()
-    """Whether the role that gets it may pass it on."""
+    """Allows the grantee role to grant the role to others."""
 
 
 def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -19,28 +19,28 @@ from freehold.snowflake.sql import bindings
 
 
 class DatabaseRoleAssignmentSpec(SnowflakeSpec):
-    """A database role that is granted to an account role, to another role of its database or to a share."""
+    """Grants a database role to an account role, another role in the same database, or a share."""
 
     database_role: Annotated[str, Names("DATABASE ROLE", "grantOn", split)] | None = qualified_name()
-    """The role, as DATABASE.ROLE; names in double quotes keep their case."""
+    """Database role to grant, as DATABASE.ROLE. Double-quoted parts are case-sensitive."""
     database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
-    """The DatabaseRole, in place of its name."""
+    """Reference to the DatabaseRole resource to grant. Alternative to databaseRole."""
     to_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
-    """Stored name of the account role that gets it."""
+    """Name of the grantee account role in Snowflake. Case-sensitive."""
     to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
-    """The AccountRole that gets it, in place of its name."""
+    """Reference to the grantee AccountRole resource. Alternative to toRole."""
     to_database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = qualified_name()
-    """The role of the same database that gets it, as DATABASE.ROLE."""
+    """Grantee database role, as DATABASE.ROLE. It must be in the same database."""
     to_database_role_ref: Reference | None = ref(
         "DatabaseRole", resolves_to="to_database_role", parent=True, qualified=True
     )
-    """The DatabaseRole that gets it, in place of its name."""
+    """Reference to the grantee DatabaseRole resource. Alternative to toDatabaseRole."""
     to_share: Annotated[Name, Names("SHARE", "grantTo")] | None = immutable()
-    """Stored name of the share that gets it."""
+    """Name of the grantee share in Snowflake. Case-sensitive."""
     to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
-    """The Share that gets it, in place of its name."""
+    """Reference to the grantee Share resource. Alternative to toShare."""
     with_grant_option: bool | None = grant_option()
-    """Whether the role that gets it may pass it on."""
+    """Allows the grantee role to grant the role to others."""
 
 
 def _bindings(spec: DatabaseRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -83,7 +83,7 @@ class OwnedReference(ReferenceWithKind):
     """Reference to a resource that manages an object with transferable ownership."""
 
     kind: Annotated[str, object_references.kinds_for_types(keywords(_TRANSFERABLE))]
-    """Its kind."""
+    """Kind of the referenced resource."""
 
 
 class OwnedObjects(AllObjects):
@@ -92,7 +92,7 @@ class OwnedObjects(AllObjects):
     model_config = _CONTAINER_CONFIG
 
     object_type_plural: BulkOwnershipPlural
-    """What they are."""
+    """Type of the objects, in plural form, such as TABLES."""
 
 
 class FutureOwnership(FutureObjects):
@@ -101,7 +101,7 @@ class FutureOwnership(FutureObjects):
     model_config = _CONTAINER_CONFIG
 
     object_type_plural: FutureOwnershipPlural
-    """What they are."""
+    """Type of the objects, in plural form, such as TABLES."""
 
 
 class _DatabaseRoleCodec(Codec):
@@ -132,30 +132,37 @@ def _observe_owner(role_type: str, observation: Observation) -> object:
 
 
 class GrantOwnershipSpec(SnowflakeSpec):
-    """Who owns an object, or the objects to come in a database or schema. What Freehold's own role owns is given away;
-    what another role owns is taken from it only where managementPolicies.adoptionPolicy is adopt."""
+    """Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects owned by
+    a role other than Freehold's are transferred only if managementPolicies.adoptionPolicy is adopt.
+    """
 
     object_type: TransferableType | None = immutable()
-    """What it is."""
+    """Type of the object."""
     object_name: Annotated[str, Names(attrgetter("object_type"), "grantOn", split_signature)] | None = immutable(
         min_length=1, max_length=4096
     )
-    """The object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME, by its type; with argument types for a function or
-    procedure: DB.S.F(NUMBER). Names in double quotes keep their case."""
+    """Name of the object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME depending on its type. For a function or
+    procedure, add the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive.
+    """
     object_ref: OwnedReference | None = immutable()
-    """The resource that declares it, in place of its name. Nothing is transferred while that isn't ready, not back
-    either: use objectName where Freehold's role doesn't have the new owner's."""
+    """Reference to the resource that manages the object. Alternative to objectName. Ownership is neither transferred
+    nor returned while that resource is not ready, so use objectName if Freehold's role does not inherit the new owner
+    role.
+    """
     future: FutureOwnership | None = immutable()
-    """All objects of a type that are yet to come. What is there keeps its owner. One role at a time can have them:
-    delete this resource before another role gets them."""
+    """Selects future objects of a type. Existing objects keep their owner. Only one role can own future objects, so
+    delete this resource before granting them to another role.
+    """
     all: OwnedObjects | None = immutable()
-    """All objects of a type that are there: each is given away by itself, a new one at the next resync."""
+    """Selects all existing objects of a type. Each object is transferred separately, and new objects are transferred at
+    the next resync.
+    """
     account_role: Annotated[Name, Names("ROLE", "grantTo")] | None = prop(
         "TO ROLE", observe=partial(_observe_owner, "ROLE"), codec=_OWNER_CODECS["ROLE"], reset=KEEP, max_length=255
     )
-    """Stored name of the role that owns it."""
+    """Name of the account role that becomes the owner. Case-sensitive."""
     account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role")
-    """The AccountRole that owns it, in place of its name."""
+    """Reference to the AccountRole resource that becomes the owner. Alternative to accountRole."""
     database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = prop(
         "TO DATABASE ROLE",
         observe=partial(_observe_owner, "DATABASE ROLE"),
@@ -164,16 +171,18 @@ class GrantOwnershipSpec(SnowflakeSpec):
         check=split_in_database,
         max_length=1024,
     )
-    """The database role that owns it, as DATABASE.ROLE: of the database that the object lies in."""
+    """Database role that becomes the owner, as DATABASE.ROLE. It must be in the same database as the object."""
     database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", qualified=True)
-    """The DatabaseRole that owns it, in place of its name."""
+    """Reference to the DatabaseRole resource that becomes the owner. Alternative to databaseRole."""
     current_grants_behavior: Literal["COPY", "REVOKE"] | None = None
-    """What becomes of privileges on the object: COPY has the new owner be their grantor, REVOKE takes them from all who
-    have them. Without it Snowflake transfers nothing that has been granted on."""
+    """Handling of existing grants on the object. COPY keeps them, with the new owner as grantor. REVOKE revokes them.
+    If unset, Snowflake rejects the transfer of an object that has grants.
+    """
     on_delete: Literal["Keep", "ReturnToOperatorRole"] | None = None
-    """What becomes of the ownership when this resource goes. Keep, the default, leaves it. ReturnToOperatorRole gives
-    it to the role that this resource works as, with all privileges on the object kept, unless somebody has passed it
-    on meanwhile. Of objects to come it is revoked either way."""
+    """Handling of ownership when this resource is deleted. Keep, the default, leaves it unchanged. ReturnToOperatorRole
+    transfers it to the role that this resource uses and keeps all grants on the object, unless ownership has since been
+    transferred again. Future ownership is always revoked.
+    """
 
 
 def _bindings(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

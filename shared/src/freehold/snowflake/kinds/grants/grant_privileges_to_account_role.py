@@ -25,20 +25,20 @@ from freehold.snowflake.sql import bindings
 
 
 class GrantPrivilegesToAccountRoleSpec(GrantSpec):
-    """Privileges on the account, or on an object, or on objects to come, that an account role has."""
+    """Grants privileges on the account or on objects to an account role, including future grants."""
 
     account_role: Annotated[Name, Names("ROLE", "grantTo")] | None = immutable()
-    """Stored name of the role."""
+    """Name of the grantee role in Snowflake. Case-sensitive."""
     account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role", parent=True)
-    """The AccountRole, in place of its name."""
+    """Reference to the grantee AccountRole resource. Alternative to accountRole."""
     on_account: bool | None = immutable()
-    """Whether they are on the account itself."""
+    """Set to true to grant the privileges on the account itself."""
     on_account_object: OnAccountObject | None = immutable()
-    """The object of the account that they are on."""
+    """Grants the privileges on an account-level object."""
     on_schema: OnSchema | None = immutable()
-    """The schema that they are on, or the schemas to come."""
+    """Grants the privileges on one schema, or on all existing or future schemas in a database."""
     on_schema_object: OnSchemaObject | None = immutable()
-    """The object in a schema that they are on, or the objects to come."""
+    """Grants the privileges on one schema-level object, or on all existing or future objects of a type."""
 
 
 def _bindings(spec: GrantPrivilegesToAccountRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

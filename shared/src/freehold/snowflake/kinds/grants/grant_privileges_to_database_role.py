@@ -20,20 +20,20 @@ from freehold.snowflake.sql import bindings
 
 
 class GrantPrivilegesToDatabaseRoleSpec(GrantSpec):
-    """Privileges on a database, or on an object in it, or on objects to come, that a role of that database has."""
+    """Grants privileges on a database or its objects to a role of that database, including future grants."""
 
     database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split)] | None = qualified_name()
-    """The role, as DATABASE.ROLE; names in double quotes keep their case."""
+    """Grantee database role, as DATABASE.ROLE. Double-quoted parts are case-sensitive."""
     database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
-    """The DatabaseRole, in place of its name."""
+    """Reference to the grantee DatabaseRole resource. Alternative to databaseRole."""
     on_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = immutable()
-    """Stored name of the database that they are on, which is the role's."""
+    """Grants the privileges on this database, which must be the role's database. Case-sensitive."""
     on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
-    """The Database that they are on, in place of its name."""
+    """Reference to a Database resource. Alternative to onDatabase."""
     on_schema: OnSchema | None = immutable()
-    """The schema that they are on, or the schemas to come."""
+    """Grants the privileges on one schema, or on all existing or future schemas in the database."""
     on_schema_object: OnSchemaObject | None = immutable()
-    """The object in a schema that they are on, or the objects to come."""
+    """Grants the privileges on one schema-level object, or on all existing or future objects of a type."""
 
 
 def _bindings(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -45,39 +45,42 @@ does not report it.
 
 
 class GrantPrivilegesToShareSpec(PrivilegesSpec):
-    """Privileges on a database, or on an object in it, that the accounts have to which a share is offered. The database
-    comes first, then its schemas, then what is in them."""
+    """Grants privileges on a database or one of its objects to a share, for use by its consumer accounts. The database
+    must be granted first, then its schemas, then their objects.
+    """
 
     share: Annotated[Name, Names("SHARE", "grantTo")] | None = immutable()
-    """Stored name of the share."""
+    """Name of the share in Snowflake. Case-sensitive."""
     share_ref: Reference | None = ref("Share", resolves_to="share", parent=True)
-    """The Share, in place of its name."""
+    """Reference to a Share resource. Alternative to share."""
     on_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = immutable()
-    """Stored name of the database that they are on: USAGE, of one database a share."""
+    """Name of the database to share. Case-sensitive. Supports USAGE, on one database per share."""
     on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
-    """That Database, in place of its name."""
+    """Reference to a Database resource. Alternative to onDatabase."""
     on_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = qualified_name()
-    """The schema that they are on, as DATABASE.SCHEMA: USAGE. Names in double quotes keep their case."""
+    """Schema to share, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive. Supports USAGE."""
     on_schema_ref: Reference | None = ref("Schema", resolves_to="on_schema", parent=True, qualified=True)
-    """That Schema, in place of its name."""
+    """Reference to a Schema resource. Alternative to onSchema."""
     on_table: Annotated[str, Names("TABLE", "grantOn", split)] | None = qualified_name(split_in_schema)
-    """The table of any sort that they are on, as DATABASE.SCHEMA.TABLE: SELECT or EVOLVE SCHEMA."""
+    """Table of any type to share, as DATABASE.SCHEMA.TABLE. Supports SELECT and EVOLVE SCHEMA."""
     on_table_ref: Reference | None = ref("Table", resolves_to="on_table", parent=True, qualified=True)
-    """That Table, in place of its name."""
+    """Reference to a Table resource. Alternative to onTable."""
     on_view: Annotated[str, Names("VIEW", "grantOn", split)] | None = qualified_name(split_in_schema)
-    """The view that they are on, as DATABASE.SCHEMA.VIEW: SELECT. It must be secure, unless the share's
-    secureObjectsOnly is false."""
+    """View to share, as DATABASE.SCHEMA.VIEW. Supports SELECT. The view must be secure unless the share's
+    secureObjectsOnly is false.
+    """
     on_view_ref: Reference | None = ref("View", resolves_to="on_view", parent=True, qualified=True)
-    """That View, in place of its name."""
+    """Reference to a View resource. Alternative to onView."""
     on_tag: Annotated[str, Names("TAG", "grantOn", split)] | None = qualified_name(split_in_schema)
-    """The tag that they are on, as DATABASE.SCHEMA.TAG: READ."""
+    """Tag to share, as DATABASE.SCHEMA.TAG. Supports READ."""
     on_tag_ref: Reference | None = ref("Tag", resolves_to="on_tag", parent=True, qualified=True)
-    """That Tag, in place of its name."""
+    """Reference to a Tag resource. Alternative to onTag."""
     on_function: Annotated[str, Names("FUNCTION", "grantOn", split_signature)] | None = immutable()
-    """The secure function that they are on, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER): USAGE."""
+    """Secure function to share, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER). Supports USAGE."""
     on_all_tables_in_schema: Annotated[str, Names("SCHEMA", "grantOn", split)] | None = qualified_name()
-    """The schema on all of whose tables they are, as DATABASE.SCHEMA: each is put into the share by itself, a new one
-    at the next resync."""
+    """Shares all existing tables in this schema, given as DATABASE.SCHEMA. Each table gets a separate grant, and new
+    tables get theirs at the next resync.
+    """
 
 
 def _securable_type(spec: GrantPrivilegesToShareSpec) -> str:

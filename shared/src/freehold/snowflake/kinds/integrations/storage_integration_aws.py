@@ -46,10 +46,12 @@ class _OptionalStringCodec(Codec):
 
 
 class StorageIntegrationAWSSpec(SnowflakeSpec):
-    """Access of stages to buckets of Amazon S3, by a role of AWS that trusts Snowflake, without credentials."""
+    """A Snowflake storage integration for Amazon S3. It lets stages access buckets through an IAM role that trusts
+    Snowflake, without credentials.
+    """
 
     name: OwnName = object_name()
-    """The integration's name as it is stored: case kept, never folded."""
+    """Name of the integration in Snowflake. Case-sensitive."""
     storage_provider: Literal["S3", "S3GOV", "S3CHINA"] = _described_prop(
         "STORAGE_PROVIDER",
         codec=Choice(),
@@ -60,7 +62,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         ),
         default="S3",
     )
-    """Where the buckets are: S3, the public sector's S3GOV, or S3CHINA. It can't be changed."""
+    """Storage provider: S3, S3GOV for government regions, or S3CHINA. Cannot be changed in place."""
     storage_aws_role_arn: Text = _described_prop(
         "STORAGE_AWS_ROLE_ARN",
         alias="storageAWSRoleARN",
@@ -70,9 +72,9 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         max_length=2048,
         pattern=arns.ROLE,
     )
-    """ARN of the role that has access to the buckets and trusts the user in status.outputs, such as
-    arn:aws:iam::001234567890:role/snowflake. Another role has to trust that as well, or stages fail when they are
-    used."""
+    """ARN of the IAM role that can access the buckets, such as arn:aws:iam::001234567890:role/snowflake. The role must
+    trust the IAM user in status.outputs. This also applies after a change of role, or stages fail when used.
+    """
     storage_aws_external_id: Text | None = _described_prop(
         "STORAGE_AWS_EXTERNAL_ID",
         codec=_OptionalStringCodec(),
@@ -80,28 +82,29 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         min_length=1,
         max_length=1224,
     )
-    """The id that Snowflake tells the role. One of your own lets the trust policy be written beforehand; by default
-    Snowflake makes one, which status.outputs shows."""
+    """External ID that Snowflake presents when it assumes the role. Set it to write the trust policy in advance. By
+    default, Snowflake generates an ID, which appears in status.outputs.
+    """
     storage_aws_object_acl: Literal["bucket-owner-full-control"] | None = _described_prop(
         "STORAGE_AWS_OBJECT_ACL", codec=_OptionalStringCodec(), alias="storageAWSObjectACL"
     )
-    """Access control list that objects get which are written."""
+    """Access control list applied to objects written to S3."""
     use_privatelink_endpoint: bool | None = _described_prop(
         "USE_PRIVATELINK_ENDPOINT", codec=Boolean(), reset=set_to(False)
     )
-    """Whether the way to the buckets is private."""
+    """Accesses the buckets through private connectivity."""
     enabled: bool = prop("ENABLED", show="enabled", default=True)
-    """Whether stages can use it. Those that do stop working while it is false."""
+    """Allows stages to use the integration. While it is false, stages that use the integration do not work."""
     storage_allowed_locations: list[S3Location] = _described_prop(
         "STORAGE_ALLOWED_LOCATIONS", codec=StringSet(), reset=KEEP, required=True, min_length=1, max_length=200
     )
-    """Where stages may be, as s3://bucket/path/, or * alone for everywhere. Their order means nothing."""
+    """Locations that stages can use, as s3://bucket/path/. A single * allows all locations. Order is ignored."""
     storage_blocked_locations: list[S3Location] | None = _described_prop(
         "STORAGE_BLOCKED_LOCATIONS", codec=StringSet(), max_length=200
     )
-    """Where they may not be, inside what is allowed."""
+    """Locations within the allowed locations that stages cannot use."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the integration."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:

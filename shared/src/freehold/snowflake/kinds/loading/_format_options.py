@@ -199,37 +199,37 @@ class FormatOptions(Model):
     type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
         "TYPE", show="type", codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
     )
-    """What the files are. No change leads from one to another."""
+    """Type of the files. Cannot be changed in place."""
     compression: (
         Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
     ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))
-    """How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY."""
+    """Compression algorithm. AUTO detects it from the file, and means SNAPPY for PARQUET."""
     record_delimiter: Text | None = _option(
         "RECORD_DELIMITER", "CSV", "\n", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
-    r"""What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values, or NONE."""
+    r"""Record delimiter: literal characters, escape sequences (\n), hex (\xC2\xA2) or octal values, or NONE."""
     field_delimiter: Text | None = _option(
         "FIELD_DELIMITER", "CSV", ",", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
-    """What ends a field, spelled as recordDelimiter."""
+    """Field delimiter, in the same syntax as recordDelimiter."""
     multi_line: bool | None = _option("MULTI_LINE", "CSV JSON", True)
-    """Whether a record may go over several lines."""
+    """Allows a record to span multiple lines."""
     file_extension: Text | None = _option("FILE_EXTENSION", "CSV JSON", "", codec=Comment(), max_length=256)
-    """Extension of files that are unloaded; by default it follows from type and compression."""
+    """Extension of unloaded files. By default, it is derived from the type and compression."""
     parse_header: bool | None = _option("PARSE_HEADER", "CSV", False, separate_statement=True)
-    """Whether the first row has the names of columns."""
+    """Reads column names from the first row."""
     skip_header: int | None = _option("SKIP_HEADER", "CSV", 0, ge=0)
-    """Lines at the start of a file that are skipped."""
+    """Number of lines to skip at the start of a file."""
     skip_blank_lines: bool | None = _option("SKIP_BLANK_LINES", "CSV", False)
-    """Whether blank lines are skipped; else they end in an error."""
+    """Skips blank lines. Otherwise they cause an error."""
     date_format: Text | None = _option(
         "DATE_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
-    """Format of dates, or AUTO."""
+    """Format of date values, or AUTO."""
     time_format: Text | None = _option(
         "TIME_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
-    """Format of times, or AUTO."""
+    """Format of time values, or AUTO."""
     timestamp_format: Text | None = _option(
         "TIMESTAMP_FORMAT",
         "CSV JSON",
@@ -239,15 +239,15 @@ class FormatOptions(Model):
         min_length=1,
         max_length=256,
     )
-    """Format of timestamps, or AUTO."""
+    """Format of timestamp values, or AUTO."""
     binary_format: Literal["HEX", "BASE64", "UTF8"] | None = _option(
         "BINARY_FORMAT", "CSV JSON", "HEX", codec=Choice(quoted=False)
     )
-    """How binary values are written as text."""
+    """Encoding of binary values."""
     escape: Text | None = _option(
         "ESCAPE", "CSV", "NONE", codec=_CHARS_OR_NONE, check=_check_single_character, min_length=1, max_length=16
     )
-    """The character that escapes others in every field, or NONE."""
+    """Escape character for all fields, or NONE."""
     escape_unenclosed_field: Text | None = _option(
         "ESCAPE_UNENCLOSED_FIELD",
         "CSV",
@@ -257,9 +257,9 @@ class FormatOptions(Model):
         min_length=1,
         max_length=16,
     )
-    """The character that escapes others in fields without enclosure, or NONE. By default the backslash."""
+    """Escape character for unenclosed fields, or NONE. Defaults to a backslash."""
     trim_space: bool | None = _option("TRIM_SPACE", "CSV JSON AVRO ORC PARQUET", False)
-    """Whether blanks around values are removed."""
+    """Removes leading and trailing whitespace from values."""
     field_optionally_enclosed_by: Text | None = _option(
         "FIELD_OPTIONALLY_ENCLOSED_BY",
         "CSV",
@@ -269,7 +269,7 @@ class FormatOptions(Model):
         min_length=1,
         max_length=16,
     )
-    """The single or double quote around texts, or NONE."""
+    """Character that encloses strings: a single quote, a double quote, or NONE."""
     null_if: list[Annotated[Text, Field(max_length=1024)]] | None = _option(
         "NULL_IF",
         "CSV JSON AVRO ORC PARQUET",
@@ -277,15 +277,17 @@ class FormatOptions(Model):
         codec=_NullIfCodec(),
         max_length=100,
     )
-    r"""Texts that stand for NULL, as they stand in the file. By default \N in CSV, and none elsewhere."""
+    r"""Strings that represent NULL, exactly as they appear in the file. Defaults to \N for CSV and to an empty list for
+    other types.
+    """
     error_on_column_count_mismatch: bool | None = _option("ERROR_ON_COLUMN_COUNT_MISMATCH", "CSV", True)
-    """Whether another number of fields than the table has columns is an error."""
+    """Raises an error if the number of fields differs from the number of table columns."""
     replace_invalid_characters: bool | None = _option("REPLACE_INVALID_CHARACTERS", _ALL_TYPES, False)
-    """Whether invalid UTF-8 is replaced."""
+    """Replaces invalid UTF-8 characters."""
     empty_field_as_null: bool | None = _option("EMPTY_FIELD_AS_NULL", "CSV", True)
-    """Whether an empty field is NULL."""
+    """Loads empty fields as NULL."""
     skip_byte_order_mark: bool | None = _option("SKIP_BYTE_ORDER_MARK", "CSV JSON XML", True)
-    """Whether a byte order mark is skipped."""
+    """Skips a byte order mark."""
     encoding: (
         Literal[
             "BIG5", "EUCJP", "EUCKR", "GB18030", "IBM420", "IBM424", "IBM949", "ISO2022CN", "ISO2022JP", "ISO2022KR",
@@ -297,31 +299,31 @@ class FormatOptions(Model):
     ) = _option("ENCODING", "CSV", "UTF8", codec=_EncodingCodec(quoted=False))  # fmt: skip
     """Character set of the files."""
     enable_octal: bool | None = _option("ENABLE_OCTAL", "JSON", False)
-    """Whether numbers may be octal."""
+    """Enables parsing of octal numbers."""
     allow_duplicate: bool | None = _option("ALLOW_DUPLICATE", "JSON", False)
-    """Whether a field may occur twice in an object; the last one counts."""
+    """Allows duplicate field names in an object. The last value is kept."""
     strip_outer_array: bool | None = _option("STRIP_OUTER_ARRAY", "JSON", False)
-    """Whether the outermost brackets are removed, so that each item is a record."""
+    """Removes the outer array, so that each element becomes a record."""
     strip_null_values: bool | None = _option("STRIP_NULL_VALUES", "JSON", False)
-    """Whether fields and items that are null are removed."""
+    """Removes object fields and array elements that are null."""
     ignore_utf8_errors: bool | None = _option("IGNORE_UTF8_ERRORS", "JSON XML", False)
-    """Whether invalid UTF-8 is replaced: the older name of replaceInvalidCharacters."""
+    """Replaces invalid UTF-8 characters. Legacy name of replaceInvalidCharacters."""
     snappy_compression: bool | None = _option("SNAPPY_COMPRESSION", "PARQUET", True)
-    """Whether files that are unloaded are compressed by Snappy. Snowflake doesn't tell it afterwards."""
+    """Compresses unloaded files with Snappy. Snowflake does not report this option."""
     binary_as_text: bool | None = _option("BINARY_AS_TEXT", "PARQUET", True)
-    """Whether columns without a logical type are read as UTF-8 text."""
+    """Reads columns without a logical type as UTF-8 text."""
     use_logical_type: bool | None = _option("USE_LOGICAL_TYPE", "PARQUET", False)
-    """Whether logical types in the files are heeded."""
+    """Uses the logical types in the files."""
     use_vectorized_scanner: bool | None = _option("USE_VECTORIZED_SCANNER", "PARQUET", False)
-    """Whether the faster scanner is used."""
+    """Uses the faster vectorized scanner."""
     preserve_space: bool | None = _option("PRESERVE_SPACE", "XML", False)
-    """Whether blanks around the content of elements stay."""
+    """Preserves leading and trailing whitespace in element content."""
     strip_outer_element: bool | None = _option("STRIP_OUTER_ELEMENT", "XML", False)
-    """Whether the outermost element is removed, so that each one inside is a record."""
+    """Removes the outer element, so that each child element becomes a record."""
     disable_snowflake_data: bool | None = _option("DISABLE_SNOWFLAKE_DATA", "XML", False)
-    """Whether Snowflake's own tags aren't recognised."""
+    """Disables recognition of Snowflake semi-structured data tags."""
     disable_auto_convert: bool | None = _option("DISABLE_AUTO_CONVERT", "XML", False)
-    """Whether numbers and Booleans stay texts."""
+    """Keeps numbers and Booleans as strings instead of converting them."""
 
 
 def option_fields(model: type[Model]) -> tuple[SpecField, ...]:

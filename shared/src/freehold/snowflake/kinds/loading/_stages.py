@@ -47,12 +47,11 @@ class FileFormatUse(Model):
     format_name: Annotated[str, Names("FILE FORMAT", "use", split)] | None = checked(
         split_in_schema, default=None, min_length=1, max_length=1024
     )
-    """Fully-qualified name of a file format as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must
-    be."""
+    """Fully qualified name of a file format, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     format_ref: Reference | None = ref("FileFormat", resolves_to="format_name", qualified=True)
-    """The FileFormat, in place of its name."""
+    """Reference to a FileFormat resource. Alternative to formatName."""
     options: InlineFormat | None = None
-    """A type with its options, which belong to the stage alone. Options that are left out have their defaults."""
+    """Inline file format for this stage only. Omitted options have their default values."""
 
 
 _FORMAT_NAME = "FORMAT_NAME"
@@ -135,7 +134,7 @@ class Directory(Model):
     """Settings of the directory table, which lists the files on a stage."""
 
     enable: bool = prop("ENABLE", required=True)
-    """Whether there is one. Streams on a stage without one fail."""
+    """Enables the directory table. Streams on the stage fail without it."""
 
 
 def _observe_directory(observation: Observation) -> object:

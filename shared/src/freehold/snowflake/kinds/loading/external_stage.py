@@ -71,19 +71,19 @@ class StageCredentials(Model):
     )
 
     aws_key_id: SecretKeyReference | None = secret("AWS_KEY_ID")
-    """Key of a Secret that holds the id of an access key of AWS."""
+    """Secret key that contains the AWS access key ID."""
     aws_secret_key: SecretKeyReference | None = secret("AWS_SECRET_KEY")
-    """Key of a Secret that holds the secret part of it."""
+    """Secret key that contains the AWS secret access key."""
     aws_token: SecretKeyReference | None = secret("AWS_TOKEN")
-    """Key of a Secret that holds the session token that belongs to it, where it is temporary."""
+    """Secret key that contains the AWS session token of temporary credentials."""
     aws_role: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.ROLE)] | None = prop("AWS_ROLE")
-    """ARN of a role that Snowflake takes on."""
+    """ARN of an IAM role that Snowflake assumes."""
     azure_sas_token: SecretKeyReference | None = secret("AZURE_SAS_TOKEN")
-    """Key of a Secret that holds a shared access signature of Azure."""
+    """Secret key that contains an Azure shared access signature (SAS) token."""
 
 
 class ExternalEncryption(Model):
-    """How the files are encrypted."""
+    """Encryption settings of an external stage."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
@@ -103,11 +103,11 @@ class ExternalEncryption(Model):
     type: Literal["AWS_CSE", "AWS_SSE_S3", "AWS_SSE_KMS", "GCS_SSE_KMS", "AZURE_CSE", "NONE"] = prop(
         "TYPE", required=True
     )
-    """Where and with whose key."""
+    """Type of client-side (CSE) or server-side (SSE) encryption, or NONE."""
     master_key: SecretKeyReference | None = secret("MASTER_KEY")
-    """Key of a Secret that holds the key, in Base64, that files are encrypted with before they are sent."""
+    """Secret key that contains the Base64-encoded master key for client-side encryption."""
     kms_key_id: NonEmptyString | None = prop("KMS_KEY_ID")
-    """The key of the cloud's key management; by default the one of the bucket."""
+    """ID of the KMS key. Defaults to the bucket's key."""
 
 
 class ExternalDirectory(Directory):
@@ -127,46 +127,48 @@ class ExternalDirectory(Directory):
     )
 
     refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
-    """Whether it is filled at creation. By default it is."""
+    """Refreshes the directory table when the stage is created. Defaults to true."""
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Whether it is refreshed when the cloud tells of changes. No change leads from one to the other."""
+    """Refreshes the directory table on event notifications from the cloud provider. Cannot be changed in place."""
     notification_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
     )
-    """Notification integration that tells of changes, on Google Cloud and Azure, as it is stored."""
+    """Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive."""
     notification_integration_ref: Reference | None = ref(
         "QueueNotificationIntegration", resolves_to="notification_integration"
     )
-    """QueueNotificationIntegration, in place of its name."""
+    """Reference to a QueueNotificationIntegration resource. Alternative to notificationIntegration."""
     aws_sns_topic: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
         "AWS_SNS_TOPIC", recreate_when=operator.ne
     )
-    """ARN of the SNS topic that tells of changes, on Amazon S3."""
+    """ARN of the SNS topic that reports changes on Amazon S3."""
 
 
 class ExternalStageSpec(InSchemaSpec):
-    """A place for files in a bucket or container of a cloud."""
+    """A Snowflake external stage: a location for files in a cloud storage bucket or container."""
 
     url: Annotated[
         Text,
         StringConstraints(max_length=4096, pattern=r"^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])"),
     ] = prop("URL", show="url", codec=_UrlCodec(), recreate_when=_url_changed, required=True)
-    """Where the files are: s3://bucket/path/, gcs://bucket/path/, azure://account.blob.core.windows.net/container/."""
+    """URL of the files, such as s3://bucket/path/, gcs://bucket/path/ or
+    azure://account.blob.core.windows.net/container/.
+    """
     endpoint: NonEmptyString | None = prop("ENDPOINT", show="endpoint", recreate_when=operator.ne)
-    """Host of a storage that speaks the protocol of S3, for s3compat:// only."""
+    """Host of an S3-compatible storage service. For s3compat:// URLs only."""
     aws_access_point_arn: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
         "AWS_ACCESS_POINT_ARN",
         observe=describe_property("AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
         details=(DETAIL,),
         recreate_when=_is_removed,
     )
-    """ARN of the access point of S3 that leads to the files. It can be changed, and not be taken away."""
+    """ARN of the S3 access point for the files. It can be changed but not removed in place."""
     storage_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), recreate_when=_is_removed
     )
-    """Storage integration that has access to the files. It can be changed, and not be taken away."""
+    """Storage integration that provides access to the files. It can be changed but not removed in place."""
     storage_integration_ref: Reference | None = ref("StorageIntegrationAWS", resolves_to="storage_integration")
-    """StorageIntegrationAWS, in place of its name."""
+    """Reference to a StorageIntegrationAWS resource. Alternative to storageIntegration."""
     credentials: StageCredentials | None = prop(
         "CREDENTIALS",
         codec=PropertyGroup(StageCredentials),
@@ -175,25 +177,25 @@ class ExternalStageSpec(InSchemaSpec):
         secret=True,
         on_change=True,
     )
-    """Credentials of the cloud, for a stage without a storage integration, which would need none. They can be changed,
-    and not be taken away."""
+    """Cloud credentials for a stage without a storage integration. They can be changed but not removed in place."""
     encryption: ExternalEncryption | None = prop(
         "ENCRYPTION", codec=PropertyGroup(ExternalEncryption), reset=Reset(from_spec=lambda _spec: {"TYPE": "NONE"})
     )
-    """How the files are encrypted. Snowflake doesn't tell it afterwards."""
+    """Encryption of the files. Snowflake does not report these settings."""
     use_privatelink_endpoint: bool | None = prop(
         "USE_PRIVATELINK_ENDPOINT",
         observe=describe_property("USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
         details=(DETAIL,),
         reset=set_to(False),
     )
-    """Whether the way to the files is private. A storage integration says that itself."""
+    """Accesses the files through private connectivity. With a storage integration, set this on the integration instead.
+    """
     directory: ExternalDirectory | None = directory(ExternalDirectory)
-    """The directory table, which lists the files."""
+    """Directory table, which lists the files on the stage."""
     file_format: FileFormatUse | None = file_format()
-    """How the files are read."""
+    """File format of the staged files."""
     comment: Text | None = comment(reset=set_to(""))
-    """A note for people."""
+    """Comment on the stage."""
 
 
 _IS_AMAZON_S3 = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"

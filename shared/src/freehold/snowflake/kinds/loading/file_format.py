@@ -16,10 +16,10 @@ from freehold.snowflake.model.steps import FieldDiff, Step
 
 
 class FileFormatSpec(FormatOptions, InSchemaSpec):
-    """How files are read and written: what they are, and how values stand in them."""
+    """A Snowflake file format: the type and options used to load and unload files."""
 
     comment: Text | None = comment(reset=set_to(""))
-    """A note for people."""
+    """Comment on the file format."""
 
 
 def _order_parse_header(

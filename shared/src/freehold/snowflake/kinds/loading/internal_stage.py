@@ -39,11 +39,12 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class InternalEncryption(Model):
-    """How the files are encrypted."""
+    """Encryption settings of an internal stage."""
 
     type: Literal["SNOWFLAKE_FULL", "SNOWFLAKE_SSE"] = prop("TYPE", recreate_when=operator.ne, required=True)
-    """By the client and by the server (SNOWFLAKE_FULL), which is the default, or by the server alone (SNOWFLAKE_SSE),
-    which files need that are read by pre-signed URLs."""
+    """Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE is server-side
+    only and is required to read files through pre-signed URLs.
+    """
 
 
 _ENCRYPTION_CODEC = PropertyGroup(InternalEncryption)
@@ -60,13 +61,15 @@ class InternalDirectory(Directory):
     model_config = ConfigDict(json_schema_extra=with_cel_rules(directory_rule("autoRefresh", "refreshOnCreate")))
 
     refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
-    """Whether it is filled at creation. Snowflake took it in the past, and may refuse it."""
+    """Refreshes the directory table when the stage is created. Snowflake used to accept this option and may now reject
+    it.
+    """
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Whether it is refreshed when files change. No change leads from one to the other."""
+    """Refreshes the directory table when files change. Cannot be changed in place."""
 
 
 class InternalStageSpec(InSchemaSpec):
-    """A place for files in Snowflake's own storage."""
+    """A Snowflake internal stage: a location for files in Snowflake-managed storage."""
 
     encryption: InternalEncryption | None = prop(
         "ENCRYPTION",
@@ -76,13 +79,13 @@ class InternalStageSpec(InSchemaSpec):
         reset=KEEP,
         recreate_when=_ENCRYPTION_CODEC.requires_recreate,
     )
-    """How the files are encrypted. It can't be changed: another stage would be without the files."""
+    """Encryption of the files. Cannot be changed in place, and recreating the stage loses its files."""
     directory: InternalDirectory | None = directory(InternalDirectory)
-    """The directory table, which lists the files."""
+    """Directory table, which lists the files on the stage."""
     file_format: FileFormatUse | None = file_format()
-    """How the files are read."""
+    """File format of the staged files."""
     comment: Text | None = comment(reset=set_to(""))
-    """A note for people."""
+    """Comment on the stage."""
 
 
 def _list_files(target: Target) -> Sql:

@@ -31,17 +31,17 @@ class TimeTravelPoint(Model):
     )
 
     mode: Literal["AT", "BEFORE"] = "AT"
-    """Whether changes of that very moment are left out (AT), or told (BEFORE)."""
+    """AT excludes changes made at the given point from the stream. BEFORE includes them."""
     timestamp: AwareDatetime | None = None
-    """A time with its zone."""
+    """Timestamp with a time zone."""
     offset: int | None = Field(default=None, le=0, ge=-31_536_000)
-    """Seconds from now: zero or less."""
+    """Offset from the current time, in seconds. Must be 0 or negative."""
     statement: Text | None = Field(default=None, min_length=1, max_length=64, pattern="^[0-9A-Za-z-]+$")
-    """Query id of a statement."""
+    """Query ID of a statement."""
     stream: Annotated[str, Names("STREAM", "use", split)] | None = checked(
         split_in_schema, default=None, min_length=1, max_length=1024
     )
-    """Another stream, by its fully-qualified name, whose offset is taken over."""
+    """Fully qualified name of another stream whose current offset is used."""
 
 
 def _time_travel_clause(point: TimeTravelPoint) -> Sql:

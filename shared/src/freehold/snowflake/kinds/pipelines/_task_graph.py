@@ -176,14 +176,14 @@ GraphTask = Annotated[Name, Names("TASK", "attachTo", within=own_schema)]
 
 
 class Predecessor(Model):
-    """A task that another one runs after."""
+    """A predecessor of a task."""
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("ref", "name")))
 
     ref: Reference | None = ref("Task", resolves_to="name", same_schema=True)
-    """The Task, in place of its name."""
+    """Reference to a Task resource. Alternative to name."""
     name: GraphTask | None = None
-    """Its stored name. It lies in the same schema."""
+    """Name of the task in Snowflake. Case-sensitive. It must be in the same schema."""
 
 
 class _TaskNameCodec(Codec):

@@ -52,14 +52,16 @@ def _is_started(observation: Observation) -> bool:
 
 
 class AlertSpec(InSchemaSpec):
-    """A statement that Snowflake runs when a query finds rows, which it asks by a schedule or on new data."""
+    """A Snowflake alert. It evaluates a query on a schedule or on new data, and runs an action when the query returns
+    rows.
+    """
 
     warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "WAREHOUSE", show="warehouse", codec=Identifier(absent="null"), separate_statement=True
     )
-    """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
+    """Warehouse that runs the alert. If unset, the alert is serverless."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
-    """The Warehouse, in place of its name."""
+    """Reference to a Warehouse resource. Alternative to warehouseName."""
     schedule: Text | None = custom(
         clause=_schedule_clause,
         alter=_alter_schedule,
@@ -71,10 +73,12 @@ class AlertSpec(InSchemaSpec):
         min_length=1,
         max_length=256,
     )
-    """When the condition is asked: 10 MINUTE, or USING CRON 0 9 * * MON UTC. Without one it is asked of new rows in the
-    one table or view that it reads, whose changes must be tracked; no ALTER leads from one sort to the other."""
+    """Schedule for evaluating the condition, such as 10 MINUTE or USING CRON 0 9 * * MON UTC. If unset, the condition
+    is evaluated on new rows of the single table or view that it reads, which needs change tracking. A schedule cannot
+    be added or removed in place.
+    """
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the alert."""
     condition: SqlText = custom(
         clause=lambda query: sql.sql("IF (EXISTS ({query}))", query=_QUERY_CODEC.render(query)),
         alter=_modify_condition,
@@ -87,7 +91,7 @@ class AlertSpec(InSchemaSpec):
         min_length=1,
         max_length=composite_fields.MAX_SQL_LENGTH,
     )
-    """One SELECT, SHOW or CALL: the action runs when it has rows."""
+    """A single SELECT, SHOW or CALL statement. The action runs when it returns rows."""
     action: SqlText = composite_fields.sql_fragment(
         "THEN",
         check=lexer.check_statement,
@@ -97,7 +101,7 @@ class AlertSpec(InSchemaSpec):
         required=True,
         secret=True,
     )
-    """The statement that it runs, or one block BEGIN ... END."""
+    """Statement or BEGIN ... END block to run."""
     suspend: bool | None = custom(
         alter=lambda alert, desired, _observed: (alert.alter(sql.keywords("SUSPEND" if desired else "RESUME")),),
         observe=lambda observation: not _is_started(observation),
@@ -105,8 +109,9 @@ class AlertSpec(InSchemaSpec):
         codec=Boolean(),
         reset=KEEP,
     )
-    """Whether it is suspended. A new alert is, and runs only once this is false. One that runs is suspended for a
-    moment while anything but its comment is changed, and its interval begins anew."""
+    """Suspends the alert. A new alert is suspended and runs only once this is false. A started alert is briefly
+    suspended for any change except to its comment, which restarts its interval.
+    """
 
 
 def _owner_privileges(observation: Observation) -> tuple[str, ...]:

@@ -18,32 +18,38 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class StreamOnTableSpec(InSchemaSpec):
-    """What has changed in a table since the stream was read last. Only its comment can be altered."""
+    """A Snowflake stream that records the changes to a table since the stream was last consumed. Only its comment can
+    be changed in place.
+    """
 
     table_name: Annotated[Name, Names("TABLE", "use", within=_streams.source_schema)] | None = _streams.source(
         "TABLE", lambda spec: spec.table_name
     )
-    """The table's stored name. It lies in the schema of the stream, unless sourceSchemaName says otherwise."""
+    """Name of the source table in Snowflake. Case-sensitive. It must be in the stream's schema unless sourceSchemaName
+    is set.
+    """
     table_ref: Reference | None = ref(
         "Table", resolves_to="table_name", container_fields=("source_database_name", "source_schema_name")
     )
-    """The Table, in place of its names."""
+    """Reference to a Table resource. Alternative to tableName, sourceDatabaseName and sourceSchemaName."""
     source_database_name: PartName | None = checked(identifiers.validate_name, default=None)
-    """Stored name of the table's database, by default that of the stream."""
+    """Database of the source table. Case-sensitive. Defaults to the stream's database."""
     source_schema_name: PartName | None = checked(identifiers.validate_name, default=None)
-    """Stored name of the table's schema, by default that of the stream."""
+    """Schema of the source table. Case-sensitive. Defaults to the stream's schema."""
     at: TimeTravelPoint | None = _streams.point()
-    """Where in the past it begins, as far as Time Travel reaches back. Acts at creation only. By default now."""
+    """Point in the Time Travel retention period at which the stream starts. Applies only at creation. Defaults to the
+    current time.
+    """
     append_only: bool | None = _streams.mode("APPEND_ONLY")
-    """Whether it tells of added rows alone. By default false."""
+    """Records only inserted rows. Defaults to false."""
     show_initial_rows: bool | None = _streams.initial_rows()
-    """Whether it first tells all rows that are there. Acts at creation only."""
+    """Returns the table's existing rows when the stream is first consumed. Applies only at creation."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the stream."""
     copy_grants: bool | None = unsupported("a stream is never replaced, so that its grants stay: leave it out")
-    """Keep privileges when the stream is replaced."""
+    """Keeps grants when the stream is replaced."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the stream, as a map from tag name to value."""
 
 
 STREAM_ON_TABLE = ObjectKind(

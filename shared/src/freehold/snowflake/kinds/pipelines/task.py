@@ -94,22 +94,24 @@ _RESET_OVERLAP_POLICY = Reset(
 
 
 class TaskSpec(InSchemaSpec):
-    """A statement that Snowflake runs by a schedule, after other tasks, or when a stream has data."""
+    """A Snowflake task: a statement that runs on a schedule, after other tasks, or when a stream has data."""
 
     warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "WAREHOUSE", show="warehouse", codec=Identifier(absent="null")
     )
-    """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
+    """Warehouse that runs the task. If unset, the task is serverless."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
-    """The Warehouse, in place of its name."""
+    """Reference to a Warehouse resource. Alternative to warehouseName."""
     user_task_managed_initial_warehouse_size: ServerlessSize | None = parameter(
         "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=SIZE
     )
-    """Compute of the first runs of a serverless task; afterwards Snowflake chooses."""
+    """Compute size for the first runs of a serverless task. Snowflake chooses the size for later runs."""
     schedule: Text | None = prop(
         "SCHEDULE", show="schedule", codec=ScheduleCodec(), check=schedules.parse_schedule, min_length=1, max_length=256
     )
-    """When it runs: an interval such as 10 MINUTES, or USING CRON 0 9 * * MON Europe/Berlin."""
+    """Schedule of the task: an interval such as 10 MINUTES, or a cron expression such as USING CRON 0 9 * * MON
+    Europe/Berlin.
+    """
     config: Text | None = prop(
         "CONFIG",
         show="config",
@@ -119,53 +121,57 @@ class TaskSpec(InSchemaSpec):
         min_length=1,
         max_length=100_000,
     )
-    """A JSON object that the tasks of the graph can read. Of a root only."""
+    """JSON object that all tasks in the graph can read. Root tasks only."""
     allow_overlapping_execution: bool | None = prop("ALLOW_OVERLAPPING_EXECUTION", show="allow_overlapping_execution")
-    """The older form of overlapPolicy: true is ALLOW_CHILD_OVERLAP. Of a root only."""
+    """Legacy form of overlapPolicy. true is equivalent to ALLOW_CHILD_OVERLAP. Root tasks only."""
     overlap_policy: Literal["NO_OVERLAP", "ALLOW_CHILD_OVERLAP", "ALLOW_ALL_OVERLAP"] | None = prop(
         "OVERLAP_POLICY", show="overlap_policy", codec=Choice(quoted=False), reset=_RESET_OVERLAP_POLICY
     )
-    """Whether runs of the graph may overlap. Of a root only."""
+    """Controls whether runs of the task graph can overlap. Root tasks only."""
     session_parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(
         _TASK_SESSION_PARAMETERS, level="TASK", separator=", "
     )
-    """Parameters of the session that it runs in, by name in upper case."""
+    """Session parameters for runs of the task, by uppercase name."""
     user_task_timeout_ms: int | None = parameter("USER_TASK_TIMEOUT_MS", ge=0, le=604_800_000)
-    """Milliseconds after which a run is stopped; 0 means never."""
+    """Timeout of a run, in milliseconds. 0 means no timeout."""
     suspend_task_after_num_failures: int | None = parameter("SUSPEND_TASK_AFTER_NUM_FAILURES", ge=0)
-    """Failed runs in a row after which Snowflake suspends it; 0 turns that off. Takes effect on a root."""
+    """Number of consecutive failed runs after which Snowflake suspends the task. 0 disables automatic suspension.
+    Effective only on a root task.
+    """
     error_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "ERROR_INTEGRATION", show="error_integration", codec=Identifier(absent="null")
     )
-    """Notification integration that is told of failures."""
+    """Notification integration that receives error notifications."""
     error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
-    """The notification integration, in place of its name."""
+    """Reference to a notification integration resource. Alternative to errorIntegrationName."""
     success_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "SUCCESS_INTEGRATION", show="success_integration", codec=Identifier(absent="null")
     )
-    """Notification integration that is told of successes."""
+    """Notification integration that receives success notifications."""
     success_integration_ref: Reference | None = ref(
         "QueueNotificationIntegration", resolves_to="success_integration_name"
     )
-    """The notification integration, in place of its name."""
+    """Reference to a notification integration resource. Alternative to successIntegrationName."""
     log_level: LogLevel | None = parameter("LOG_LEVEL")
-    """Severity from which log messages are kept."""
+    """Minimum severity of the log messages to capture."""
     log_event_level: LogLevel | None = parameter("LOG_EVENT_LEVEL")
-    """Severity from which events are logged."""
+    """Minimum severity of the events to log."""
     trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = parameter("TRACE_LEVEL")
-    """When spans are traced."""
+    """Controls when trace spans are captured."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the task."""
     finalize_name: GraphTask | None = finalize_field()
-    """The root task after whose graph it runs, whatever came of that."""
+    """Makes this task the finalizer of the named root task. It runs after that graph finishes, regardless of the
+    result.
+    """
     finalize_ref: Reference | None = ref("Task", resolves_to="finalize_name", same_schema=True)
-    """The root Task, in place of its name. It lies in the same schema."""
+    """Reference to the root Task resource, which must be in the same schema. Alternative to finalizeName."""
     task_auto_retry_attempts: int | None = parameter("TASK_AUTO_RETRY_ATTEMPTS", ge=0, le=30)
-    """How often a graph that failed is tried again by itself. Of a root only."""
+    """Number of automatic retries of a failed task graph. Root tasks only."""
     user_task_minimum_trigger_interval_in_seconds: int | None = parameter(
         "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", ge=10, le=604_800
     )
-    """Seconds between runs of a task that a stream triggers."""
+    """Minimum interval between runs of a stream-triggered task, in seconds."""
     target_completion_interval: Text | None = prop(
         "TARGET_COMPLETION_INTERVAL",
         show="target_completion_interval",
@@ -174,17 +180,17 @@ class TaskSpec(InSchemaSpec):
         min_length=1,
         max_length=64,
     )
-    """Within which a serverless task should be done, such as 10 MINUTES."""
+    """Target time for a serverless task to complete, such as 10 MINUTES."""
     serverless_task_min_statement_size: ServerlessSize | None = parameter(
         "SERVERLESS_TASK_MIN_STATEMENT_SIZE", codec=SIZE
     )
-    """Least compute of a serverless task."""
+    """Minimum compute size of a serverless task."""
     serverless_task_max_statement_size: ServerlessSize | None = parameter(
         "SERVERLESS_TASK_MAX_STATEMENT_SIZE", codec=SIZE
     )
-    """Most compute of a serverless task."""
+    """Maximum compute size of a serverless task."""
     after: list[Predecessor] | None = predecessors_field()
-    """The tasks that it runs after, once all of them have succeeded."""
+    """Predecessor tasks. This task runs after all of them have succeeded."""
     execute_as_user: Annotated[Name, Names("USER", "use")] | None = custom(
         alter=_alter_execute_as,
         observe=column("execute_as_user"),
@@ -192,9 +198,11 @@ class TaskSpec(InSchemaSpec):
         codec=Identifier(absent="null"),
         clause=lambda user: sql.sql("EXECUTE AS USER {user}", user=sql.identifier(user)),
     )
-    """User on whose behalf it runs, who must have granted that to the task's owner. By default a user of the system."""
+    """User on whose behalf the task runs. The task's owner must be allowed to impersonate this user. Defaults to a
+    system user.
+    """
     execute_as_user_ref: Reference | None = ref("User", resolves_to="execute_as_user")
-    """The User, in place of its name."""
+    """Reference to a User resource. Alternative to executeAsUser."""
     when: SqlText | None = composite_fields.sql_fragment(
         "WHEN",
         check=lexer.check_expression,
@@ -204,7 +212,7 @@ class TaskSpec(InSchemaSpec):
         remove="REMOVE WHEN",
         max_length=100_000,
     )
-    """Condition of a run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM')."""
+    """Condition that must be true for the task to run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM')."""
     sql_statement: SqlText = composite_fields.sql_fragment(
         "AS",
         check=lexer.check_statement,
@@ -215,10 +223,11 @@ class TaskSpec(InSchemaSpec):
         required=True,
         secret=True,
     )
-    """The statement that it runs, or one block BEGIN ... END."""
+    """Statement or BEGIN ... END block to run."""
     suspend: bool | None = suspend_field()
-    """Whether it is suspended. A new task is, and runs only once this is false. While a task of its graph is changed, a
-    root that runs is suspended for a moment."""
+    """Suspends the task. A new task is suspended and runs only once this is false. A started root task is briefly
+    suspended while any task in its graph is changed.
+    """
 
 
 _ROOT_ONLY_FIELDS = ("config", "allowOverlappingExecution", "overlapPolicy", "taskAutoRetryAttempts")

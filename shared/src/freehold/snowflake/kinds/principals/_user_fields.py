@@ -143,15 +143,15 @@ class WorkloadIdentity(Model):
     )
 
     type: Literal["AWS", "AZURE", "GCP", "OIDC"]
-    """Who attests the workload."""
+    """Identity provider that attests the workload."""
     arn: _NonEmptyString | None = None
-    """AWS: ARN of the user or role."""
+    """ARN of the IAM user or role. For type AWS only."""
     issuer: Annotated[Text, StringConstraints(pattern="^https://", max_length=1024)] | None = None
-    """AZURE and OIDC: URL of the issuer; AWS: the same where it isn't AWS itself."""
+    """URL of the issuer. Required for AZURE and OIDC. For AWS, set it only if the issuer is not AWS itself."""
     subject: _NonEmptyString | None = None
-    """AZURE, GCP and OIDC: the workload's id, for example system:serviceaccount:NAMESPACE:NAME."""
+    """Identifier of the workload, such as system:serviceaccount:NAMESPACE:NAME. Required for AZURE, GCP and OIDC."""
     oidc_audience_list: list[_NonEmptyString] | None = Field(default=None, max_length=100)
-    """OIDC: audiences that its tokens may have; by default snowflakecomputing.com."""
+    """Accepted token audiences. For type OIDC only. Defaults to snowflakecomputing.com."""
 
     def __str__(self) -> str:
         return WorkloadIdentityCodec().render(self).text

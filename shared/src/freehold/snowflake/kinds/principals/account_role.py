@@ -18,14 +18,14 @@ SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "
 
 
 class AccountRoleSpec(SnowflakeSpec):
-    """A role of the account, which holds privileges. Nobody has it until it is granted, not even its owner."""
+    """A Snowflake account role. No user or role, including its owner, inherits its privileges until it is granted."""
 
     name: OwnName = object_name()
-    """The role's name as it is stored: case kept, never folded."""
+    """Name of the role in Snowflake. Case-sensitive."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the role."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the role, as a map from tag name to value."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:

@@ -16,19 +16,20 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 
 
 class DatabaseRoleSpec(SnowflakeSpec):
-    """A role inside a database, which holds privileges on that and on what it contains. It acts through the account
-    roles that it is granted to."""
+    """A Snowflake database role, which holds privileges on a database and its objects. It takes effect through the
+    account roles to which it is granted.
+    """
 
     database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = immutable()
-    """The database's stored name. A single part: dots and quotes belong to the name."""
+    """Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the name."""
     database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
-    """The Database that holds the role, in place of its name."""
+    """Reference to the Database resource that contains the role. Alternative to databaseName."""
     name: OwnName = object_name()
-    """The role's name as it is stored: case kept, never folded."""
+    """Name of the role in Snowflake. Case-sensitive."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the role."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the role, as a map from tag name to value."""
 
 
 DATABASE_ROLE = ObjectKind(

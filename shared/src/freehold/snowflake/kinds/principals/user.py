@@ -100,14 +100,16 @@ def _namespace_type(spec: UserSpec) -> str:
 
 
 class UserSpec(SnowflakeSpec):
-    """A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment)."""
+    """A Snowflake user: a person or service that logs in. Use AccountRoleAssignment resources to grant it roles."""
 
     name: OwnName = object_name()
-    """The user's name as it is stored: case kept, never folded, one part whatever dots it has."""
+    """Name of the user in Snowflake. Case-sensitive. Dots are treated as part of the name."""
     password: SecretKeyReference | None = secret(
         "PASSWORD", observe=_observe_password, ignored_error=PASSWORD_REUSE_ERROR
     )
-    """Where the password is. It is set again when the Secret's value changes, or when the user has none."""
+    """Secret key that contains the password. The password is set again when the value changes or the user has no
+    password.
+    """
     login_name: Text | None = prop(
         "LOGIN_NAME",
         show="login_name",
@@ -116,11 +118,11 @@ class UserSpec(SnowflakeSpec):
         min_length=1,
         max_length=255,
     )
-    """What the user logs in with, by default its name. Case doesn't matter; no two users have the same."""
+    """Name used to log in. Case-insensitive and unique among users. Defaults to the user's name."""
     display_name: Text | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
-    """Name that is shown to people. Removed, it is empty."""
+    """Display name of the user. Removing the field clears it."""
     first_name: Text | None = prop("FIRST_NAME", show="first_name", codec=Comment(), max_length=255)
-    """First name of a person."""
+    """First name of the user."""
     middle_name: Text | None = prop(
         "MIDDLE_NAME",
         observe=null_as(None, describe_property("MIDDLE_NAME")),
@@ -128,28 +130,29 @@ class UserSpec(SnowflakeSpec):
         details=(DESCRIBE_QUERY,),
         max_length=255,
     )
-    """Middle name of a person."""
+    """Middle name of the user."""
     last_name: Text | None = prop("LAST_NAME", show="last_name", codec=Comment(), max_length=255)
-    """Last name of a person."""
+    """Last name of the user."""
     email: Text | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
-    """Address for notifications, once the user has verified it."""
+    """Email address. Notifications are sent to it once the user has verified it."""
     must_change_password: bool | None = prop(
         "MUST_CHANGE_PASSWORD", separate_statement=True, reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR)
     )
-    """Whether the password has to be changed at the next log-in. Sent when the manifest changes: Snowflake takes it
-    back by itself once that is done."""
+    """Requires a password change at the next login. Applied only when this field changes, because Snowflake clears the
+    flag after the password is changed.
+    """
     disabled: bool | None = prop("DISABLED", show="disabled")
-    """Whether the user can't log in. Setting it ends sessions and running queries."""
+    """Prevents the user from logging in. Disabling a user aborts their sessions and running queries."""
     days_to_expiry: int | None = prop("DAYS_TO_EXPIRY", ge=0, le=365_000)
-    """Days until the user expires, counted from when the manifest says so first or anew. 0 means never."""
+    """Days until the user expires, counted from when this field is set or changed. 0 means never."""
     mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000)
-    """Minutes until a lock ends, counted likewise."""
+    """Minutes until a temporary lock on the user ends, counted from when this field is set or changed."""
     default_warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
         "DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier()
     )
-    """Warehouse of a new session. Snowflake doesn't check it, and it grants nothing."""
+    """Default warehouse for new sessions. Snowflake does not validate it, and it grants no privileges."""
     default_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="default_warehouse", weak=True)
-    """Warehouse to use, in place of its name. It isn't waited for."""
+    """Reference to a Warehouse resource, which does not have to be ready. Alternative to defaultWarehouse."""
     default_namespace: Annotated[str, Names(_namespace_type, "use", split)] | None = prop(
         "DEFAULT_NAMESPACE",
         show="default_namespace",
@@ -158,19 +161,21 @@ class UserSpec(SnowflakeSpec):
         min_length=1,
         max_length=1024,
     )
-    """Database of a new session, or DATABASE.SCHEMA. Snowflake doesn't check it, and it grants nothing."""
+    """Default namespace for new sessions, as DATABASE or DATABASE.SCHEMA. Snowflake does not validate it, and it grants
+    no privileges.
+    """
     default_role: Annotated[Name, Names("ROLE", "use")] | None = prop(
         "DEFAULT_ROLE", show="default_role", codec=Identifier()
     )
-    """Role of a new session. Snowflake doesn't check it: an AccountRoleAssignment gives the user the role."""
+    """Default role for new sessions. Snowflake does not validate it. Grant the role with an AccountRoleAssignment."""
     default_role_ref: Reference | None = ref("AccountRole", resolves_to="default_role", weak=True)
-    """AccountRole to use, in place of its name. It isn't waited for."""
+    """Reference to an AccountRole resource, which does not have to be ready. Alternative to defaultRole."""
     default_secondary_roles: Literal["ALL", "NONE"] | None = prop(
         "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRolesCodec()
     )
-    """Whether all other roles of the user are active, too, in a new session."""
+    """Secondary roles that are active in new sessions: ALL of the user's other roles, or NONE."""
     mins_to_bypass_mfa: int | None = prop("MINS_TO_BYPASS_MFA", ge=0, le=1440, alias="minsToBypassMFA")
-    """Minutes for which no second factor is asked for, counted from when the manifest says so first or anew."""
+    """Minutes during which multi-factor authentication is bypassed, counted from when this field is set or changed."""
     disable_mfa: bool | None = prop(
         "DISABLE_MFA",
         create=False,
@@ -178,10 +183,11 @@ class UserSpec(SnowflakeSpec):
         reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR),
         alias="disableMFA",
     )
-    """Take the second factor from a person, who enrols anew. Sent when the manifest changes; Snowflake doesn't tell
-    what it is."""
+    """Cancels the user's multi-factor authentication enrollment, so that they must enroll again. Applied only when this
+    field changes, because Snowflake does not report it.
+    """
     rsa_public_key: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key_value")
-    """Where the public key for key-pair authentication is."""
+    """Secret key that contains the public key for key-pair authentication."""
     rsa_public_key_value: Text | None = prop(
         "RSA_PUBLIC_KEY",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY")),
@@ -191,9 +197,10 @@ class UserSpec(SnowflakeSpec):
         secret=True,
         max_length=16_384,
     )
-    """The public key itself, in PEM form or its body alone. It is no secret."""
+    """Public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey. A public key is not confidential.
+    """
     rsa_public_key2: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key2_value")
-    """Where the second public key is, which serves beside the first one while keys are rotated."""
+    """Secret key that contains a second public key, which is valid alongside the first during key rotation."""
     rsa_public_key2_value: Text | None = prop(
         "RSA_PUBLIC_KEY_2",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY_2")),
@@ -203,20 +210,20 @@ class UserSpec(SnowflakeSpec):
         secret=True,
         max_length=16_384,
     )
-    """The second public key itself."""
+    """Second public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey2."""
     type: Literal["PERSON", "SERVICE", "LEGACY_SERVICE"] | None = prop(
         "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True
     )
-    """What the user is; by default a PERSON. A program is a SERVICE, which has no password."""
+    """Type of the user. Defaults to PERSON. Use SERVICE for applications. A SERVICE user has no password."""
     workload_identity: WorkloadIdentity | None = prop(
         "WORKLOAD_IDENTITY",
         observe=_user_fields.observe_workload_identity,
         codec=WorkloadIdentityCodec(),
         details=(_user_fields.WORKLOAD_IDENTITY_DETAIL,),
     )
-    """Workload that logs in as this user without a secret; of a SERVICE or LEGACY_SERVICE."""
+    """Workload that can log in as this user without a secret. Requires type SERVICE or LEGACY_SERVICE."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the user."""
     network_policy: Annotated[Name, Names("NETWORK POLICY", "use")] | None = prop(
         "NETWORK_POLICY",
         observe=object_level_parameter("NETWORK_POLICY", TYPE),
@@ -225,13 +232,14 @@ class UserSpec(SnowflakeSpec):
         separate_statement=True,
         shared=True,
     )
-    """Network policy of the user alone, in place of the account's."""
+    """Network policy of the user. Overrides the account's network policy."""
     network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
-    """NetworkPolicy to use, in place of its name."""
+    """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
     parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(USER_PARAMETERS, level=TYPE)
-    """Parameters by name, for example STATEMENT_TIMEOUT_IN_SECONDS: "600". All others are left alone."""
+    """Parameters of the user by name, such as STATEMENT_TIMEOUT_IN_SECONDS: "600". Unlisted parameters are not managed.
+    """
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the user, as a map from tag name to value."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:

@@ -60,14 +60,16 @@ from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_obs
 
 
 class RoutineArgument(Model):
-    """An argument."""
+    """An argument of a function or procedure."""
 
     name: PartName
-    """Its name as it is stored. SQL sources fold bare words to upper case, so that X is easiest to refer to."""
+    """Name of the argument. Case-sensitive. Prefer uppercase, because SQL bodies convert unquoted identifiers to
+    uppercase.
+    """
     type: Text = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
-    """Its data type. Length, precision and scale don't count: Snowflake leaves them out."""
+    """Data type of the argument. Snowflake ignores length, precision and scale."""
     default_value: SqlText | None = checked(lexer.check_expression, default=None, min_length=1, max_length=4096)
-    """Makes it optional: the expression that stands in for it. Texts have their own single quotes."""
+    """Default expression, which makes the argument optional. Enclose string literals in single quotes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,7 +167,7 @@ _described_clause = partial(clause, details=(DESCRIBE_QUERY,))
 
 
 class RoutineSpec(InSchemaSpec):
-    """A function or procedure."""
+    """Fields common to functions and procedures."""
 
     arguments: list[RoutineArgument] | None = _described_clause(
         change=Change.RECREATE,
@@ -177,8 +179,9 @@ class RoutineSpec(InSchemaSpec):
         min_length=1,
         max_length=500,
     )
-    """The arguments, in order; none by default. Their types tell it from others of its name: with other types it is
-    another one, which takes a resource of its own."""
+    """Arguments, in order. Defaults to none. The argument types identify the overload, so different types require a
+    separate resource.
+    """
     returns: Text = _described_clause(
         "RETURNS",
         clause=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
@@ -191,7 +194,7 @@ class RoutineSpec(InSchemaSpec):
         min_length=1,
         max_length=65_536,
     )
-    """What comes back: a data type, or TABLE (<column> <type>, ...)."""
+    """Return type: a data type, or TABLE (<column> <type>, ...)."""
     returns_not_null: bool | None = _described_clause(
         "NOT NULL",
         clause=lambda value: sql.keywords("NOT NULL") if value else None,
@@ -201,7 +204,7 @@ class RoutineSpec(InSchemaSpec):
         server_default=False,
         position=ClausePosition.AFTER_NAME,
     )
-    """Whether it promises never to return NULL. Snowflake trusts the promise."""
+    """Declares that the result is never NULL. Snowflake does not verify this."""
     null_input_behavior: NullInputBehavior | None = _described_clause(
         change=Change.RECREATE,
         clause=_NULL_INPUT_CODEC.render,
@@ -210,7 +213,9 @@ class RoutineSpec(InSchemaSpec):
         source="describe.null handling",
         server_default="CALLED ON NULL INPUT",
     )
-    """Whether it is called when an argument is NULL, or NULL comes back at once. STRICT means the latter."""
+    """Behavior if an argument is NULL: call the routine anyway, or return NULL immediately. STRICT is the same as
+    RETURNS NULL ON NULL INPUT.
+    """
     volatility: Literal["VOLATILE", "IMMUTABLE"] | None = _described_clause(
         change=Change.RECREATE,
         clause=sql.keywords,
@@ -219,17 +224,17 @@ class RoutineSpec(InSchemaSpec):
         source="describe.volatility",
         server_default="VOLATILE",
     )
-    """Whether equal arguments may give different results."""
+    """VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE."""
     log_level: LogLevel | None = telemetry_parameter("LOG_LEVEL")
-    """Severity from which log messages are kept. Takes effect only with an event table."""
+    """Minimum severity of the log messages to capture. Requires an event table."""
     log_event_level: LogLevel | None = telemetry_parameter("LOG_EVENT_LEVEL")
-    """Severity from which events are logged."""
+    """Minimum severity of the events to log."""
     metric_level: Literal["ALL", "NONE"] | None = telemetry_parameter("METRIC_LEVEL")
-    """Whether metrics are collected."""
+    """Controls whether metrics are collected."""
     trace_level: Literal["ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"] | None = telemetry_parameter("TRACE_LEVEL")
-    """When spans are traced. Takes effect only with an event table."""
+    """Controls when trace spans are captured. Requires an event table."""
     enable_console_output: bool | None = telemetry_parameter("ENABLE_CONSOLE_OUTPUT")
-    """Whether it may write to the console."""
+    """Allows the routine to write to the console."""
 
 
 def _alter_secure_if_changed(target: Target, desired: object, observed: object) -> Sequence[Sql]:
@@ -237,14 +242,14 @@ def _alter_secure_if_changed(target: Target, desired: object, observed: object) 
 
 
 class FunctionSpec(RoutineSpec):
-    """A function."""
+    """Fields common to functions."""
 
     secure: bool | None = secure(_alter_secure_if_changed)
-    """Whether only its owner can read what it does."""
+    """Hides the function's definition from all roles except its owner."""
 
 
 class ProcedureSpec(RoutineSpec):
-    """A procedure."""
+    """Fields common to procedures."""
 
     secure: bool | None = clause(
         "SECURE",
@@ -255,7 +260,7 @@ class ProcedureSpec(RoutineSpec):
         server_default=False,
         position=ClausePosition.BEFORE_TYPE,
     )
-    """Whether only its owner can read what it does."""
+    """Hides the procedure's definition from all roles except its owner."""
 
 
 ExecuteAs = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]

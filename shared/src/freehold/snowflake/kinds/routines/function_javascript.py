@@ -21,12 +21,12 @@ _TEMPLATE_EXPRESSION = re.compile(r"\$\{([^}]*)\}")
 
 
 class FunctionJavascriptSpec(_common.FunctionSpec):
-    """A function whose source is JavaScript."""
+    """A Snowflake user-defined function written in JavaScript."""
 
     comment: Text | None = _common.comment("user-defined function")
-    """A note for people."""
+    """Comment on the function."""
     body: SqlText = _common.body_field()
-    """The source, which sees each argument by its exact name: X of an argument X."""
+    """JavaScript source code. It must refer to each argument by its exact, case-sensitive name."""
 
 
 _UNSUPPORTED_TYPES = frozenset({"NUMBER", "TIME", "DECFLOAT"})

@@ -23,42 +23,44 @@ def _check_snowpark(package: str) -> None:
 
 
 class FunctionPythonSpec(_common.FunctionSpec):
-    """A function whose handler is written in Python."""
+    """A Snowflake user-defined function with a Python handler."""
 
     is_aggregate: bool | None = keyword(
         "AGGREGATE", position=ClausePosition.BEFORE_TYPE, observe=column("is_aggregate"), source="show.is_aggregate"
     )
-    """Whether it makes one value of many rows. The handler is a class then."""
+    """Creates an aggregate function, which returns one value for many rows. The handler must then be a class."""
     runtime_version: Text = handlers.runtime_version()
-    """Version of Python, such as "3.12". Quote it, so that 3.10 isn't read as 3.1."""
+    """Python version, such as "3.12". Quote it so that YAML does not read 3.10 as 3.1."""
     comment: Text | None = _common.comment("user-defined function")
-    """A note for people."""
+    """Comment on the function."""
     imports: list[handlers.Import] | None = handlers.imports()
-    """Files on stages that the source may import, such as @DB.SCHEMA.STAGE/code.zip. They are read when the function
-    is made: another file of the same name changes nothing."""
+    """Staged files that the code can import, such as @DB.SCHEMA.STAGE/code.zip. They are read when the function is
+    created, so replacing a file later has no effect.
+    """
     packages: list[handlers.Package] | None = handlers.packages()
-    """Packages that it needs, such as numpy or pandas==2.2.3, from Snowflake's channel."""
+    """Required packages from the Snowflake channel, such as numpy or pandas==2.2.3."""
     snowpark_package: Text | None = checked(_check_snowpark, default=None, min_length=1, max_length=256)
-    """The package of Snowpark, which functions can do without: snowflake-snowpark-python, with or without ==VERSION. It
-    takes the place of one in packages."""
+    """Optional Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an entry for it in
+    packages.
+    """
     artifact_repository: Annotated[str, Names("ARTIFACT REPOSITORY", "use", split)] | None = clause(
         "ARTIFACT_REPOSITORY", clause=handlers.repository_clause, check=split_in_schema
     )
-    """Repository that packages come from, by its fully-qualified name. Snowflake doesn't tell it afterwards."""
+    """Fully qualified name of the repository that provides the packages. Snowflake does not report this field."""
     handler: Text = handlers.handler()
-    """Function, or class with a method, that is called: `run`, `module.run`, `Table`."""
+    """Handler function or class, such as `run`, `module.run` or `Table`."""
     external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = (
         handlers.external_access_integrations()
     )
-    """Integrations that let it reach hosts outside of Snowflake."""
+    """External access integrations that allow the function to reach hosts outside Snowflake."""
     external_access_integration_refs: list[Reference] | None = unsupported(
         "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
     )
-    """ExternalAccessIntegrations, in place of their names."""
+    """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
     secrets: list[handlers.SecretUse] | None = handlers.secrets()
-    """Secrets that it may read, which one of the integrations must let through."""
+    """Snowflake secrets that the function can read. Each must be allowed by one of the externalAccessIntegrations."""
     body: SqlText | None = _common.body_field(required=False)
-    """The source; by default it is among the imports."""
+    """Python source code. If unset, the handler must be in one of the imports."""
 
 
 _UNSUPPORTED_TYPES = frozenset({"DECFLOAT"})

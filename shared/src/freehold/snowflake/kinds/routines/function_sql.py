@@ -15,20 +15,20 @@ from freehold.snowflake.sql import datatypes, returns
 
 
 class FunctionSQLSpec(_common.FunctionSpec):
-    """A function whose source is an expression or a query."""
+    """A Snowflake user-defined function whose body is a SQL expression or query."""
 
     null_input_behavior: _common.NullInputBehavior | None = unsupported(
         "a SQL function is always called, also when an argument is NULL: leave the field out"
     )
-    """Whether it is called when an argument is NULL."""
+    """Behavior if an argument is NULL."""
     memoizable: bool | None = keyword(
         "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
     )
-    """Whether results are remembered for equal arguments."""
+    """Caches the results for identical arguments."""
     comment: Text | None = _common.comment("user-defined function")
-    """A note for people."""
+    """Comment on the function."""
     body: SqlText = _common.body_field()
-    """The expression, or the query; of a function that returns a table always a query."""
+    """SQL expression or query. A table function requires a query."""
 
 
 def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:

@@ -15,18 +15,19 @@ _AUTO_EVENT_LOGGING = "AUTO_EVENT_LOGGING"
 
 
 class ProcedureSQLSpec(_common.ProcedureSpec):
-    """A procedure whose source is a block of Snowflake Scripting."""
+    """A Snowflake stored procedure written in Snowflake Scripting."""
 
     comment: Text | None = _common.comment("user-defined procedure")
-    """A note for people."""
+    """Comment on the procedure."""
     execute_as: _common.ExecuteAs | None = _common.execute_as()
-    """With whose rights it runs: the owner's by default, or those of whoever calls it."""
+    """Privileges with which the procedure runs: the owner's (the default) or the caller's."""
     auto_event_logging: Literal["LOGGING", "TRACING", "ALL", "OFF"] | None = _common.telemetry_parameter(
         _AUTO_EVENT_LOGGING, separate_statement=True
     )
-    """What is logged of each statement in it."""
+    """Telemetry to record automatically for each statement in the procedure."""
     body: SqlText = _common.body_field()
-    """The block, from BEGIN or DECLARE to END. Names in it without quotes are folded to upper case."""
+    """Snowflake Scripting block, from BEGIN or DECLARE to END. Unquoted identifiers in it are converted to uppercase.
+    """
 
 
 def _unset_instead_of_off(

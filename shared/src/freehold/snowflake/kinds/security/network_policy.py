@@ -117,25 +117,28 @@ RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024), Name
 
 
 class NetworkPolicySpec(SnowflakeSpec):
-    """From where users may sign in, once it is attached to the account or to them."""
+    """A Snowflake network policy. Once attached to the account or a user, it restricts the network origins from which
+    users can log in.
+    """
 
     name: OwnName = object_name()
-    """The policy's name as it is stored: case kept, never folded."""
+    """Name of the policy in Snowflake. Case-sensitive."""
     allowed_network_rule_list: list[RuleName] | None = _rules_field("ALLOWED")
-    """Network rules that let in, each by its fully-qualified name: DATABASE.SCHEMA.NAME."""
+    """Fully qualified names of the network rules that allow access, as DATABASE.SCHEMA.NAME."""
     allowed_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="allowed_network_rule_list")
-    """The NetworkRules that let in, in place of their names."""
+    """References to NetworkRule resources. Alternative to allowedNetworkRuleList."""
     blocked_network_rule_list: list[RuleName] | None = _rules_field("BLOCKED")
-    """Network rules that keep out, each by its fully-qualified name. What is blocked stays out, even if it is also
-    allowed."""
+    """Fully qualified names of the network rules that block access. Blocking takes precedence over allowing."""
     blocked_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="blocked_network_rule_list")
-    """The NetworkRules that keep out, in place of their names."""
+    """References to NetworkRule resources. Alternative to blockedNetworkRuleList."""
     allowed_ip_list: list[Address] | None = _addresses_field("ALLOWED", _parse_network)
-    """IPv4 addresses and ranges, such as 192.0.2.0/24, that are let in. Empty without allowed rules lets nobody in."""
+    """Allowed IPv4 addresses and CIDR ranges, such as 192.0.2.0/24. An empty list without allowed network rules blocks
+    all access.
+    """
     blocked_ip_list: list[Address] | None = _addresses_field("BLOCKED", _check_blockable)
-    """IPv4 addresses and ranges that are kept out, even if they are also allowed."""
+    """Blocked IPv4 addresses and CIDR ranges. Blocking takes precedence over allowing."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the policy."""
 
 
 _ALLOW_FIELDS = ("allowed_ip_list", "allowed_network_rule_list", "allowed_network_rule_refs")

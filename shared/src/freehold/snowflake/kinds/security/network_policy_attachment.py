@@ -24,21 +24,22 @@ _PARAMETER = "NETWORK_POLICY"
 
 
 class NetworkPolicyAttachmentSpec(SnowflakeSpec):
-    """The network policy of the account or of a user: each has one at most. Snowflake refuses one that would keep out
-    the address that Freehold itself comes from."""
+    """Attaches a network policy to the account or a user, each of which can have only one. Snowflake rejects a policy
+    that would block Freehold's own address.
+    """
 
     policy_name: Annotated[Name, Names("NETWORK POLICY", "use")] | None = prop(
         _PARAMETER, show="value", codec=Identifier()
     )
-    """Stored name of the policy. Another one takes its place at once."""
+    """Name of the policy in Snowflake. Case-sensitive. A change replaces the attached policy in a single step."""
     policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="policy_name")
-    """The NetworkPolicy, in place of its name."""
+    """Reference to a NetworkPolicy resource. Alternative to policyName."""
     target_type: Literal["ACCOUNT", "USER"] = object_name()
-    """Whether all users have it, or one. A user's own policy counts in place of the account's."""
+    """Target of the policy: ACCOUNT for all users, or USER for one user. A user's policy overrides the account's."""
     target_name: Annotated[Name, Names("USER", "attachTo")] | None = immutable()
-    """Stored name of the user."""
+    """Name of the user in Snowflake. Case-sensitive."""
     target_ref: Reference | None = ref("User", resolves_to="target_name", parent=True)
-    """The User, in place of the name."""
+    """Reference to a User resource. Alternative to targetName."""
 
 
 def _bindings(spec: NetworkPolicyAttachmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

@@ -142,12 +142,12 @@ def _value_type(spec: NetworkRuleSpec) -> str | None:
 
 
 class NetworkRuleSpec(InSchemaSpec):
-    """Places in a network that policies and integrations let through, or keep out."""
+    """A Snowflake network rule: a group of network identifiers that policies and integrations allow or block."""
 
     type: Literal[
         "IPV4", "IPV6", "AWSVPCEID", "AZURELINKID", "GCPPSCID", "HOST_PORT", "PRIVATE_HOST_PORT", "COMPUTE_POOL"
     ] = _fixed_prop("TYPE", show="type")
-    """What the values are."""
+    """Type of the identifiers in valueList."""
     value_list: (
         list[
             Annotated[
@@ -158,13 +158,15 @@ class NetworkRuleSpec(InSchemaSpec):
         ]
         | None
     ) = prop("VALUE_LIST", observe=_observe_values, codec=_ValuesCodec(), details=("values",), max_length=10_000)
-    """The places, such as 10.0.0.0/8 or example.com:443, written as the type has them. Their order means nothing."""
+    """Network identifiers in the format of the type, such as 10.0.0.0/8 or example.com:443. Order is ignored."""
     mode: Literal[
         "INGRESS", "INTERNAL_STAGE", "EGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"
     ] = _fixed_prop("MODE", show="mode")
-    """What the rule is about: requests to Snowflake, to its internal stages, or from it to the outside."""
+    """Traffic that the rule applies to, such as requests to Snowflake (INGRESS), to its internal stages
+    (INTERNAL_STAGE) or from Snowflake to external hosts (EGRESS).
+    """
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the rule."""
 
 
 def _validate(spec: NetworkRuleSpec) -> Iterator[str]:

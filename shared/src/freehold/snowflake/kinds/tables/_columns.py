@@ -67,11 +67,12 @@ class ColumnIdentity(Model):
     )
 
     start: int = 1
-    """First number."""
+    """First value."""
     increment: int = 1
-    """Step to the next one; may be negative."""
+    """Step between values. May be negative."""
     order: bool | None = None
-    """Whether numbers grow in the order of insertion. By default as the account's NOORDER_SEQUENCE_AS_DEFAULT says."""
+    """Generates values in insertion order. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT parameter.
+    """
 
     def __str__(self) -> str:
         order = {True: " ORDER", False: " NOORDER", None: ""}[self.order]
@@ -79,7 +80,7 @@ class ColumnIdentity(Model):
 
 
 class TableColumn(ColumnWithPolicies):
-    """A column."""
+    """A table column."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
@@ -93,39 +94,43 @@ class TableColumn(ColumnWithPolicies):
     )
 
     name: PartName
-    """The column's name as it is stored: case kept, never folded."""
+    """Name of the column in Snowflake. Case-sensitive."""
     type: Text = checked(parse_column_type, min_length=1, max_length=16_384)
-    """Its data type, in any spelling that Snowflake takes. It can be widened: a longer text, more digits."""
+    """Data type, in any spelling that Snowflake accepts. It can be widened later to a greater length or precision."""
     nullable: bool | None = attribute()
-    """Whether it takes NULL, which it does by itself unless it belongs to the primary key."""
+    """Allows NULL values. Defaults to true, except for primary key columns."""
     default: SqlText | None = attribute(reset=KEEP, check=lexer.check_expression, max_length=65_536)
-    """Value of new rows that give none: an expression. It belongs to the creation of the column."""
+    """Default expression for new rows. Can only be set when the column is created."""
     sequence: Annotated[str, Names("SEQUENCE", "use", split)] | None = attribute(
         reset=KEEP, check=split_in_schema, max_length=1024
     )
-    """Sequence that gives new rows their value, by its fully-qualified name; another sequence may take its place."""
+    """Fully qualified name of a sequence that provides the default value. It can be changed to another sequence."""
     sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True, warn_on_drop=True)
-    """The Sequence, in place of its name."""
+    """Reference to a Sequence resource. Alternative to sequence."""
     identity: ColumnIdentity | None = attribute(reset=KEEP, change=Change.RECREATE)
-    """Count new rows. Only for whole numbers."""
+    """Makes the column auto-incrementing. Requires an integer type."""
     expression: SqlText | None = attribute(
         reset=KEEP, change=Change.RECREATE, check=lexer.check_expression, max_length=65_536
     )
-    """Makes it a virtual column: what it is computed by."""
+    """Expression that computes the value, which makes this a virtual column."""
     collate: Text | None = attribute(
         reset=KEEP, change=Change.RECREATE, check=datatypes.check_collation, max_length=256
     )
-    """Collation of a text, such as en-ci. By default that of the table, schema, database or account."""
+    """Collation of a string column, such as en-ci. By default, it is inherited from the table, schema, database or
+    account.
+    """
     comment: Text | None = attribute(max_length=1_000_000)
-    """A note for people."""
+    """Comment on the column."""
     masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
-    """The masking policy that hides its values."""
+    """Masking policy on the column."""
     projection_policy: ProjectionPolicyUse | None = column_policies.column_policy_attribute()
-    """The projection policy that says who may select it."""
+    """Projection policy that controls who can select the column."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the column, as a map from tag name to value."""
     previous_name: PartName | None = None
-    """Name that it had before: a column of that name is renamed, with its data. Harmless afterwards."""
+    """Former name of the column. A column with this name is renamed and keeps its data. The field has no effect after
+    the rename.
+    """
 
     @property
     def default_sql(self) -> str | None:

@@ -52,22 +52,22 @@ def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iter
 
 
 class ForeignKey(Model):
-    """What a foreign key refers to."""
+    """The table and columns that a foreign key references."""
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("table", "tableRef")))
 
     table: Annotated[str, Names("TABLE", "use", split)] | None = checked(
         split_in_schema, default=None, min_length=1, max_length=1024
     )
-    """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    """Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     table_ref: Reference | None = ref("Table", resolves_to="table", qualified=True)
-    """The Table, in place of its name."""
+    """Reference to a Table resource. Alternative to table."""
     columns: list[PartName] = Field(min_length=1, max_length=_MAX_COLUMNS)
-    """Its columns, in the order of those that refer to them."""
+    """Referenced columns, in the same order as the foreign key's columns."""
 
 
 class Constraint(Model):
-    """A constraint. Snowflake enforces NOT NULL and CHECK; keys tell people and the optimizer."""
+    """A table constraint. Snowflake enforces NOT NULL and CHECK. Keys are informational for users and the optimizer."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
@@ -87,15 +87,15 @@ class Constraint(Model):
     )
 
     name: PartName
-    """Its name as it is stored."""
+    """Name of the constraint in Snowflake. Case-sensitive."""
     type: Literal["PrimaryKey", "Unique", "ForeignKey", "Check"]
-    """What it is."""
+    """Type of the constraint."""
     columns: list[PartName] | None = Field(default=None, min_length=1, max_length=_MAX_COLUMNS)
-    """Columns of a key, in its order."""
+    """Columns of the key, in order."""
     foreign_key: ForeignKey | None = None
-    """What a foreign key refers to."""
+    """Table and columns that a ForeignKey constraint references."""
     check: SqlText | None = checked(lexer.check_expression, default=None, max_length=65_536)
-    """Condition that every row fulfils."""
+    """Condition that every row must satisfy."""
 
 
 @dataclass(frozen=True, slots=True)

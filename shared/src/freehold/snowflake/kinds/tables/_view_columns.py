@@ -39,16 +39,16 @@ _PLACEHOLDER_TYPE = DataType("VARIANT")
 
 
 class ViewColumn(ColumnWithPolicies):
-    """A column of a view."""
+    """A view column."""
 
     name: PartName
-    """The column's name as it is stored: case kept, never folded."""
+    """Name of the column in Snowflake. Case-sensitive."""
     comment: Text | None = attribute(max_length=1_000_000)
-    """A note for people."""
+    """Comment on the column."""
     masking_policy: MaskingPolicyUse | None = column_policies.column_policy_attribute()
-    """The masking policy that hides its values."""
+    """Masking policy on the column."""
     projection_policy: ProjectionPolicyUse | None = column_policies.column_policy_attribute()
-    """The projection policy that says who may select it."""
+    """Projection policy that controls who can select the column."""
 
     @property
     def previous_name(self) -> None:
@@ -188,16 +188,16 @@ def data_metric_schedule_field() -> Any:
 
 
 class DataMetric(Model):
-    """A data metric function with the columns that it measures."""
+    """A data metric function and the columns that it measures."""
 
     function: Annotated[str, Names("DATA METRIC FUNCTION", "use", split)] = checked(
         split_in_schema, min_length=1, max_length=1024
     )
-    """Its fully-qualified name as SQL reads it, such as SNOWFLAKE.CORE.NULL_COUNT."""
+    """Fully qualified name of the function, such as SNOWFLAKE.CORE.NULL_COUNT. Quote the parts as in SQL."""
     columns: list[PartName] = Field(max_length=100)
-    """Columns that it is given, in the order of its arguments; none for one such as ROW_COUNT."""
+    """Columns passed to the function, in argument order. Empty for functions such as ROW_COUNT."""
     suspend: bool | None = None
-    """Whether it is suspended. A new one runs."""
+    """Suspends the function. A newly added function is started by default."""
 
 
 def _metric_call(function: Sequence[str], columns: Sequence[str]) -> Sql:

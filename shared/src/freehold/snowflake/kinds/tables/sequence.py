@@ -24,12 +24,12 @@ def _alter_ordering(target: Target, desired: str | None, _observed: object) -> S
 
 
 class SequenceSpec(InSchemaSpec):
-    """A counter that hands out numbers, each once, for example to a column's default."""
+    """A Snowflake sequence, which generates unique numbers, for example for a column default."""
 
     start: int | None = prop("START", create_only=True, recreate_when=lambda _old, _new: True)
-    """The first number. Acts at creation only: nothing tells it afterwards. By default 1."""
+    """First value. Defaults to 1. Applies only at creation, and Snowflake does not report it afterward."""
     increment: int | None = prop("INCREMENT", show="interval", reset=set_to(1), separate_statement=True)
-    """From one number to the next. What was handed out already to running statements is used first."""
+    """Step between values. After a change, values already reserved by running statements are used first."""
     ordering: Literal["ORDER", "NOORDER"] | None = custom(
         alter=_alter_ordering,
         observe=column("ordered"),
@@ -39,10 +39,11 @@ class SequenceSpec(InSchemaSpec):
         reset=KEEP,
         recreate_when=lambda old, new: old == "NOORDER" and new == "ORDER",
     )
-    """Whether numbers grow in the order of time. No change leads from NOORDER to ORDER. By default the account's
-    parameter NOORDER_SEQUENCE_AS_DEFAULT decides."""
+    """ORDER generates values in chronological order, while NOORDER may not. It cannot be changed in place from NOORDER
+    to ORDER. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT parameter.
+    """
     comment: Text | None = comment(reset=set_to(""))
-    """A note for people."""
+    """Comment on the sequence."""
 
 
 SEQUENCE = ObjectKind(

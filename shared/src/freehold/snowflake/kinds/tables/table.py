@@ -97,17 +97,18 @@ _column_items = partial(
 
 
 class TableSpec(InSchemaSpec):
-    """A table, which is only ever added to: columns and data go when the manifest says so by name."""
+    """A Snowflake table. A column is dropped only if it is listed in droppedColumns."""
 
     transient: bool | None = keyword(
         "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=_observe_transient, source="show.kind"
     )
-    """Without Fail-safe, and with at most one day of Time Travel."""
+    """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[TableColumn] = _column_items(
         TableColumn, diff=_column_diff.diff_columns, clause=_columns.column_definitions, min_length=1, max_length=2000
     )
-    """The columns, in the order of their creation; further ones come last. They are added, widened, renamed by
-    previousName and noted on, but a column is dropped only when droppedColumns lists it as well."""
+    """Columns in creation order. New columns are added at the end. Columns can be added, widened, commented and renamed
+    with previousName. A removed column is dropped only if it is also listed in droppedColumns.
+    """
     constraints: list[Constraint] | None = items(
         Constraint,
         diff=_constraints.diff_constraints,
@@ -121,7 +122,7 @@ class TableSpec(InSchemaSpec):
         min_length=1,
         max_length=100,
     )
-    """Keys and conditions, which are made with the table."""
+    """Key and check constraints, which are created with the table."""
     cluster_by: list[Annotated[SqlText, Field(min_length=1, max_length=4096)]] | None = custom(
         alter=_alter_clustering,
         observe=column("cluster_by"),
@@ -132,15 +133,15 @@ class TableSpec(InSchemaSpec):
         min_length=1,
         max_length=50,
     )
-    """The clustering key: columns or expressions."""
+    """Columns or expressions of the clustering key."""
     enable_schema_evolution: bool | None = prop("ENABLE_SCHEMA_EVOLUTION", show="enable_schema_evolution")
-    """Whether loads may add columns and take NOT NULL away. Columns that they added are left alone."""
+    """Allows data loads to add columns and drop NOT NULL constraints. Columns added by loads are not managed."""
     data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90)
-    """Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient tables."""
+    """Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient tables."""
     max_data_extension_time_in_days: int | None = parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90)
-    """Days by which retention may be extended so that streams don't become stale."""
+    """Maximum number of days by which Snowflake can extend data retention to keep streams from becoming stale."""
     change_tracking: bool | None = prop("CHANGE_TRACKING", show="change_tracking")
-    """Whether changes are kept for streams, which turn it on by themselves."""
+    """Enables change tracking. Creating a stream on the table enables it automatically."""
     default_ddl_collation: Text | None = parameter(
         "DEFAULT_DDL_COLLATION",
         codec=Collation(),
@@ -148,15 +149,15 @@ class TableSpec(InSchemaSpec):
         alias="defaultDDLCollation",
         max_length=256,
     )
-    """Collation of columns to come. An empty text pins "no collation" against an inherited one."""
+    """Default collation for new columns. An empty string means no collation and overrides an inherited value."""
     row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
-    """The row access policy that says who sees which rows."""
+    """Row access policy that controls who can see which rows."""
     aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
-    """The aggregation policy that says how rows must be grouped."""
+    """Aggregation policy that controls how queries must group rows."""
     join_policy: JoinPolicyUse | None = column_policies.JOIN.field()
-    """The join policy that says when the table must be joined."""
+    """Join policy that controls when queries must join the table."""
     storage_lifecycle_policy: StorageLifecyclePolicyUse | None = column_policies.STORAGE_LIFECYCLE.field()
-    """The storage lifecycle policy that archives or expires rows."""
+    """Storage lifecycle policy that archives or expires rows."""
     search_optimization: list[Annotated[SqlText, Field(min_length=1, max_length=1024)]] | None = custom(
         alter=_search_optimization.alter,
         observe=_search_optimization.observe,
@@ -166,13 +167,15 @@ class TableSpec(InSchemaSpec):
         check=_search_optimization.check,
         max_length=1000,
     )
-    """Searches to speed up, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column. Empty means the whole table."""
+    """Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as EQUALITY(ID). An
+    empty list optimizes the whole table.
+    """
     copy_grants: bool | None = unsupported("a table is never replaced, so that its grants stay: leave it out")
-    """Keep privileges when the table is replaced."""
+    """Keeps grants when the table is replaced."""
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the table."""
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the table, as a map from tag name to value."""
     dropped_columns: list[PartName] | None = _column_items(
         str,
         diff=_column_diff.diff_dropped_columns,
@@ -181,7 +184,7 @@ class TableSpec(InSchemaSpec):
         min_length=1,
         max_length=2000,
     )
-    """Columns that may be dropped, with all data in them, once columns doesn't list them any more."""
+    """Columns that can be dropped, with all their data, once they are no longer listed in columns."""
 
 
 def _validate(spec: TableSpec) -> tuple[str, ...]:

@@ -41,7 +41,7 @@ ReferentialAction = Literal["CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "N
 
 
 class ForeignKeyProperties(Model):
-    """What a foreign key refers to."""
+    """The table and columns that a foreign key references, and its referential actions."""
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(exactly_one("referencesTableName", "referencesTableRef"))
@@ -50,34 +50,34 @@ class ForeignKeyProperties(Model):
     references_table_name: Annotated[str, Names("TABLE", "use", split)] | None = checked(
         split_in_schema, default=None, min_length=1, max_length=1024
     )
-    """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    """Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     references_table_ref: Reference | None = ref("Table", resolves_to="references_table_name", qualified=True)
-    """The Table, in place of its name."""
+    """Reference to a Table resource. Alternative to referencesTableName."""
     references_columns: list[PartName] = Field(min_length=1, max_length=_MAX_COLUMNS)
-    """The columns of a primary or unique key there, in its order."""
+    """Columns of a primary or unique key in the referenced table, in that key's order."""
     match: Literal["FULL", "PARTIAL", "SIMPLE"] | None = None
-    """What rows with NULL match, for other tools: Snowflake doesn't enforce it, and doesn't show it."""
+    """Matching rule for rows with NULL values. For use by other tools: Snowflake neither enforces nor reports it."""
     on_update: ReferentialAction | None = None
-    """What becomes of rows whose key there changes. By default NO ACTION."""
+    """Action when the referenced key is updated. Defaults to NO ACTION."""
     on_delete: ReferentialAction | None = None
-    """What becomes of rows whose key there is deleted. By default NO ACTION."""
+    """Action when the referenced key is deleted. Defaults to NO ACTION."""
 
 
 class ConstraintProperties(Model):
     """Extended constraint properties. Standard tables enforce none of them."""
 
     enforced: bool | None = None
-    """Whether rows must fulfil it. Only false can be had."""
+    """Enforces the constraint. Only false is supported."""
     deferrable: bool | None = None
-    """Whether it could be checked at the end of a transaction. Only foreign keys show it."""
+    """Allows the check to be deferred to the end of the transaction. Snowflake reports it only for foreign keys."""
     initially: Literal["DEFERRED", "IMMEDIATE"] | None = None
-    """When it would be checked."""
+    """Default timing of the check for a deferrable constraint."""
     enable: bool | None = None
-    """Whether it is enabled, for other tools. Only false can be had."""
+    """Marks the constraint as enabled, for use by other tools. Only false is supported."""
     validate_: bool | None = Field(default=None, alias="validate")
-    """Whether rows that are there are checked. Only false can be had."""
+    """Validates existing rows. Only false is supported."""
     rely: bool | None = attribute()
-    """Whether the optimizer may rely on it. Wrong data then give wrong results."""
+    """Allows the optimizer to rely on the constraint. Data that violates it then causes incorrect query results."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,17 +145,18 @@ def _diff_properties(spec: Any, observed: bool | None, tracked: Collection[str])
 
 
 class TableConstraintSpec(SnowflakeSpec):
-    """A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another way to the
-    same: use one of the two."""
+    """A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare the same
+    constraint in a Table resource.
+    """
 
     name: OwnName = object_name()
-    """Its name as it is stored; the table has one name space for all of them."""
+    """Name of the constraint in Snowflake. Case-sensitive and unique within the table."""
     type: Literal["PRIMARY KEY", "UNIQUE", "FOREIGN KEY"] = object_name()
-    """What it is."""
+    """Type of the constraint."""
     table_name: Annotated[str, Names("TABLE", "attachTo", split)] | None = qualified_name(split_in_schema)
-    """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
+    """Fully qualified name of the table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL."""
     table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
-    """The Table, in place of its name."""
+    """Reference to a Table resource. Alternative to tableName."""
     columns: list[PartName] = prop(
         "COLUMNS",
         show="columns",
@@ -166,19 +167,19 @@ class TableConstraintSpec(SnowflakeSpec):
         min_length=1,
         max_length=_MAX_COLUMNS,
     )
-    """Its columns in their order. Those of a primary key become NOT NULL, and stay so."""
+    """Columns of the key, in order. Primary key columns become NOT NULL and stay so after the key is dropped."""
     foreign_key_properties: ForeignKeyProperties | None = prop(
         "REFERENCES", observe=_observe_foreign_key, codec=_ForeignKeyCodec(), reset=KEEP, recreate_when=operator.ne
     )
-    """What a FOREIGN KEY refers to."""
+    """Table and columns that a FOREIGN KEY references."""
     properties: ConstraintProperties | None = diffed(
         _diff_properties, codec=_PropertiesCodec(), observe=_observe_rely, source="show.rely"
     )
-    """What else is said of it."""
+    """Extended properties of the constraint."""
     comment: Text | None = prop(
         "COMMENT", show="comment", codec=Comment(), reset=KEEP, recreate_when=operator.ne, max_length=10_000
     )
-    """A note for people, given when it is made."""
+    """Comment on the constraint. Can only be set at creation."""
 
 
 def _bindings(spec: TableConstraintSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:

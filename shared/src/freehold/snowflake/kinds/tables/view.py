@@ -60,10 +60,10 @@ def _observe_recursive(observation: Observation) -> object:
 
 
 class ViewSpec(InSchemaSpec):
-    """A query under a name."""
+    """A Snowflake view: a named query."""
 
     secure: bool | None = secure()
-    """Whether its query is shown to its owner alone, and nothing of what it filters out can be guessed."""
+    """Creates a secure view. Only its owner can see the definition, and queries cannot infer filtered-out data."""
     recursive: bool | None = clause(
         "RECURSIVE",
         clause=keyword_clause("RECURSIVE"),
@@ -73,7 +73,7 @@ class ViewSpec(InSchemaSpec):
         server_default=False,
         position=ClausePosition.BEFORE_TYPE,
     )
-    """Whether its query refers to the view itself. It then needs columns."""
+    """Creates a recursive view, whose query can refer to the view itself. Requires columns."""
     columns: list[ViewColumn] | None = items(
         ViewColumn,
         diff=_view_columns.diff_view_columns,
@@ -88,20 +88,21 @@ class ViewSpec(InSchemaSpec):
         min_length=1,
         max_length=2000,
     )
-    """Names of its columns, as many as the query has. By default they are named as in the query."""
+    """Columns of the view, one for each column of the query. By default, the query's column names are used."""
     change_tracking: bool | None = prop(
         "CHANGE_TRACKING", show="change_tracking", reset=set_to(False), separate_statement=True
     )
-    """Whether changes are kept for streams, here and in the tables that it reads. The first stream turns it on by
-    itself."""
+    """Enables change tracking on the view and its underlying tables. Creating the first stream enables it
+    automatically.
+    """
     comment: Text | None = comment()
-    """A note for people."""
+    """Comment on the view."""
     row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
-    """The row access policy that says who sees which rows."""
+    """Row access policy that controls who can see which rows."""
     aggregation_policy: AggregationPolicyUse | None = column_policies.AGGREGATION.field()
-    """The aggregation policy that says how rows must be grouped."""
+    """Aggregation policy that controls how queries must group rows."""
     join_policy: JoinPolicyUse | None = column_policies.JOIN.field()
-    """The join policy that says when the view must be joined."""
+    """Join policy that controls when queries must join the view."""
     statement: SqlText = composite_fields.sql_fragment(
         "AS",
         check=lexer.check_query,
@@ -112,17 +113,21 @@ class ViewSpec(InSchemaSpec):
         change=Change.CREATE_OR_ALTER,
         required=True,
     )
-    """The query. Names that aren't qualified are looked for in the schema of the view. Another one takes its place by
-    CREATE OR ALTER, which keeps privileges, policies and tags."""
+    """Query that defines the view. Unqualified names resolve in the view's schema. Changes are applied with CREATE OR
+    ALTER, which keeps grants, policies and tags.
+    """
     copy_grants: bool | None = unsupported("a view is never replaced, so that its grants stay: leave it out")
-    """Keep privileges when the view is replaced."""
+    """Keeps grants when the view is replaced."""
     data_metric_schedule: Text | None = _view_columns.data_metric_schedule_field()
-    """When data metric functions run: 5, 15, 30, 60, 720 or 1440 MINUTE, or USING CRON 0 8 * * * UTC."""
+    """Schedule of the data metric functions: 5, 15, 30, 60, 720 or 1440 MINUTE, or a cron expression such as USING CRON
+    0 8 * * * UTC.
+    """
     data_metric_functions: list[_view_columns.DataMetric] | None = _view_columns.data_metric_functions_field()
-    """Data metric functions that measure it; those that others have added stay. They take Enterprise Edition, EXECUTE
-    DATA METRIC FUNCTION on the account, and a warehouse for the session."""
+    """Data metric functions on the view. Functions added by others are not removed. Requires Enterprise Edition,
+    EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for Freehold's session.
+    """
     tags: TagValues | None = tags()
-    """Tag values by tag name."""
+    """Tags on the view, as a map from tag name to value."""
 
 
 def _validate(spec: ViewSpec) -> tuple[str, ...]:

@@ -95,7 +95,7 @@ def run(*, rounds: int = 2, schemas: int = 128, lease_duration: int = 15, record
             replicas.append(installation.start_replica())
             wait_for_rebalance(replicas)
             poll_until(
-                lambda: not any(metric_sum(each.metrics, "freehold_queue_ready") for each in replicas),
+                lambda: not any(metric_sum(each.metrics, "freehold_workqueue_depth") for each in replicas),
                 "the replicas to be idle",
             )
             times[signal] += _measure_failover(installation, replicas.pop(0), signal, probes)

@@ -62,7 +62,7 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
     with Installation.open() as installation:
         _install_stub_crds(installation.control_plane)
         dataset = Dataset(installation)
-        dataset.tenant.apply_provider(USER, budget=None)
+        dataset.tenant.apply_provider(USER, rateLimit=None)
         baseline_startup, baseline_timeline = _measure_startup(installation, dataset.size)
         account_before = ProcessUsage.read(installation.account.pid)
         dataset.seed(resources)

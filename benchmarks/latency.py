@@ -101,7 +101,7 @@ async def _measure_load(
             if is_done():
                 break
     background_rate = max(0, reconcile_count(replica) - before - len(new) - len(edits)) / (time.time() - new[0].sent)
-    queue_depth = metric_sum(replica.metrics, "freehold_queue_ready")
+    queue_depth = metric_sum(replica.metrics, "freehold_workqueue_depth")
     statements = emulator.statements(since=sequence)
 
     def time_to_first_statement(sample: ApplySample) -> float:
@@ -143,7 +143,7 @@ async def _measure(
         for load, prefix, rate_limit in (("flood_rate_limited", "slow", None), ("flood", "fast", HIGH_RATE_LIMIT)):
             # The default rate limit applies only if no ProviderConfig of the account sets one.
             for tenant in (dataset.tenant, neighbor):
-                tenant.apply_provider(USER, budget=rate_limit)
+                tenant.apply_provider(USER, rateLimit=rate_limit)
                 tenant.wait_ready("ProviderConfig", "default")
             flood_items = dataset.items(f"many{prefix}", flood // 2)
             async with asyncio.TaskGroup() as tasks:

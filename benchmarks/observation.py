@@ -227,7 +227,7 @@ def _row(number: int) -> Row:
         "bytes": 1_000_000 + number,
         "search_optimization_progress": 0,
         "search_optimization_bytes": 0,
-        "budget": None,
+        "rateLimit": None,
         **{column: str(text.encode(), "utf-8") for column, text in strings.items()},
     }
 

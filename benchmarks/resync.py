@@ -34,7 +34,7 @@ def run(
     """Count the statements, API requests and CPU time of a resync."""
     with Installation.open() as installation:
         emulator, dataset = installation.emulator, Dataset(installation)
-        dataset.tenant.apply_provider(USER, budget=None, resyncInterval=f"{interval}s")
+        dataset.tenant.apply_provider(USER, rateLimit=None, resyncInterval=f"{interval}s")
         dataset.seed(resources)
         replica = installation.start_replica()
         timeline = Timeline(replica.pid, partial(reconcile_count, replica), emulator)

@@ -95,7 +95,7 @@ def run(
             windows.append(_measure_window(emulator, seconds, after=WARM_UP_SECONDS))
         # A burst of one second keeps previously saved tokens from distorting the window.
         dataset.tenant.apply_provider(
-            USER, budget=HIGH_RATE_LIMIT | {"perAccount": {"rate": rate_limit, "burst": rate_limit}}
+            USER, rateLimit=HIGH_RATE_LIMIT | {"perAccount": {"rate": rate_limit, "burst": rate_limit}}
         )
         stop = Event()
         with ThreadPoolExecutor() as threads:

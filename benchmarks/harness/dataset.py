@@ -106,7 +106,7 @@ class ResourceTemplate:
         resource, claim = (orjson.loads(self.substitute_names(each, item)) for each in (self.resource, self.claim))
         resource["metadata"]["uid"] = claim["spec"]["holder"]["uid"] = str(uuid.uuid4())
         resource["status"]["showOutput"]["created_on"] = str(created_on)
-        claim["spec"]["evidence"]["createdOn"] = created_on.isoformat()
+        claim["spec"]["ownership"]["createdOn"] = created_on.isoformat()
         spec = ClaimSpec.model_validate(claim["spec"])
         name = spec.identity.identity.hash
         claim["metadata"] |= {"name": name, "uid": str(uuid.uuid4())}

@@ -107,14 +107,14 @@ def metric_sum(metrics: Callable[[], str], name: str, **labels: str) -> float:
 
 def reconcile_count(controller: ControllerProcess) -> float:
     """Return the number of reconciles that a controller has completed."""
-    return metric_sum(controller.metrics, "freehold_reconciles_total", result="done")
+    return metric_sum(controller.metrics, "freehold_reconciles_total", result="success")
 
 
 def wait_for_rebalance(replicas: Sequence[ControllerProcess]) -> list[int]:
     """Wait until the shards are balanced, and return how many each replica owns."""
 
     def shard_counts() -> list[int]:
-        return [int(metric_sum(each.metrics, "freehold_partitions")) for each in replicas]
+        return [int(metric_sum(each.metrics, "freehold_shards_owned")) for each in replicas]
 
     poll_until(
         lambda: sum(counts := shard_counts()) == SHARD_COUNT and max(counts) - min(counts) <= 1,

@@ -121,8 +121,8 @@ certificates:
   # empty where something else writes it into the webhook configuration.
   caBundle: ''
 
-# Statements that may go to an account whose ProviderConfigs set no `budget`.
-budget:
+# Statements that may go to an account whose ProviderConfigs set no `rateLimit`.
+rateLimit:
   # By each process.
   perController:
     # Statements a second.
@@ -380,7 +380,7 @@ account:
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_queue_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
     queueAgeSeconds: 30
 
 # The controller of schemas and whatever they contain. It needs the account controller.
@@ -462,7 +462,7 @@ schema:
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_queue_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
     queueAgeSeconds: 30
 
 # The controller of PostgreSQL's kinds. It runs clusters by CloudNativePG 1.28 to 1.30, which you install, before or
@@ -545,7 +545,7 @@ postgres:
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_queue_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
     queueAgeSeconds: 30
 
 # A Snowflake emulator in the cluster, to try Freehold without an account. Not for production.

@@ -61,7 +61,7 @@ class CpuAutoscaling(Autoscaling):
 
 class QueueAutoscaling(Autoscaling):
     queue_age_seconds: PositiveInt = 30
-    """Target average of `freehold_queue_age_seconds`. Requires an adapter that serves it as a custom pod metric."""
+    """Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod metric."""
 
 
 class Component(Model):
@@ -201,7 +201,7 @@ class SqlStatements(Model):
     """Keyword sequences that a statement must not contain, such as `DROP DATABASE`."""
 
 
-class Budget(Model):
+class DefaultRateLimits(Model):
     per_controller: RateLimit = DEFAULT_CONTROLLER_RATE_LIMIT
     """Rate limit for each controller process."""
     per_account: RateLimit = DEFAULT_ACCOUNT_RATE_LIMIT
@@ -417,8 +417,8 @@ class Values(Model):
     """The CustomResourceDefinitions, provided by the freehold-crds subchart."""
     certificates: Certificates = Certificates()
     """The webhook's serving certificate."""
-    budget: Budget = Budget()
-    """Default statement rate limits for an account whose ProviderConfigs set no `budget`."""
+    rate_limit: DefaultRateLimits = DefaultRateLimits()
+    """Default statement rate limits for an account whose ProviderConfigs set no `rate_limit`."""
     workload_identity: WorkloadIdentity = WorkloadIdentity()
     """Login to Snowflake with each controller's service account token instead of a Secret."""
     field_exports: FieldExports = FieldExports()

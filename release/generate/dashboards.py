@@ -64,7 +64,7 @@ def _resources(*matchers: str) -> str:
 
 def _total(query: str) -> str:
     # Fall back to zero only while a controller reports metrics. Otherwise the value is unknown.
-    return f"sum({query}) or 0 * count({_selector('freehold_queue_age_seconds')})"
+    return f"sum({query}) or 0 * count({_selector('freehold_workqueue_oldest_item_age_seconds')})"
 
 
 _FAILING = _resources('ready="False"', f'reason!~"{"|".join(sorted(NON_FAILURE_REASONS))}"')
@@ -85,7 +85,7 @@ DASHBOARDS: Mapping[str, PanelRows] = {
             Panel("Failing", _total(_FAILING), alarming=True),
             Panel("Drifted", _total(_DRIFTED), alarming=True),
             Panel("Unclaimed", _total(_UNCLAIMED), alarming=True),
-            Panel("Claims without holder", _total(_max("kind", "freehold_claims_without_holder")), alarming=True),
+            Panel("Claims without holder", _total(_max("kind", "freehold_orphaned_claims")), alarming=True),
             Panel("Deep observation overdue", _total(_OVERDUE), alarming=True),
         ),
         (
@@ -107,16 +107,16 @@ DASHBOARDS: Mapping[str, PanelRows] = {
     ),
     "processes": (
         (
-            Panel("Partitions held", _sum("pod", "freehold_partitions")),
-            Panel("Queue age", _max("container", "freehold_queue_age_seconds"), "s"),
+            Panel("Shards held", _sum("pod", "freehold_shards_owned")),
+            Panel("Queue age", _max("container", "freehold_workqueue_oldest_item_age_seconds"), "s"),
             Panel("Reconciles", _rate("container, result", "freehold_reconciles_total"), "ops"),
             Panel("Reconcile duration, p99", _p99("container", "freehold_reconcile_duration_seconds"), "s"),
         ),
         (
             Panel("Statements", _rate("result", "freehold_snowflake_statements_total"), "ops"),
             Panel("Statement duration, p99", _p99("verb", "freehold_snowflake_statement_duration_seconds"), "s"),
-            Panel("Demand for the budget", _sum("account", "freehold_snowflake_budget_demand"), "percentunit"),
-            Panel("Wait for the budget, p99", _p99("container", "freehold_snowflake_budget_wait_seconds"), "s"),
+            Panel("Demand for the budget", _sum("account", "freehold_snowflake_rate_limit_demand"), "percentunit"),
+            Panel("Wait for the budget, p99", _p99("container", "freehold_snowflake_rate_limit_wait_seconds"), "s"),
         ),
         (
             Panel("Circuit breakers (1 open, 2 half-open)", _max("provider", "freehold_snowflake_breaker_state")),

@@ -44,21 +44,23 @@ _EARLIER = CREATED_ON - timedelta(hours=1)
 
 
 def _evidence(how: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
-    return OwnershipProof.model_validate({"how": how, "created_on": created_on, "role": "R", "time": created_on})
+    return OwnershipProof.model_validate({"origin": how, "created_on": created_on, "role": "R", "time": created_on})
 
 
 CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
     "nothing was tried": {},
-    "a CREATE was refused": {"mark": CreateAttempt(attempt=1, outcome="refused")},
-    "a CREATE may have succeeded": {"mark": CreateAttempt(attempt=1, since=CREATED_ON, outcome="sent")},
-    "created": {"evidence": _evidence()},
-    "adopted": {"evidence": _evidence("adopted")},
-    "another incarnation was created": {"evidence": _evidence(created_on=_EARLIER)},
-    "another incarnation was, and a CREATE may have succeeded since": {
-        "evidence": _evidence(created_on=_EARLIER),
-        "mark": CreateAttempt(attempt=2, since=CREATED_ON, outcome="sent"),
+    "a CREATE was refused": {"create_attempt": CreateAttempt(attempt=1, outcome="refused")},
+    "a CREATE may have succeeded": {
+        "create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")
     },
-    "a DROP was under way": {"evidence": _evidence(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
+    "created": {"ownership": _evidence()},
+    "adopted": {"ownership": _evidence("adopted")},
+    "another incarnation was created": {"ownership": _evidence(created_on=_EARLIER)},
+    "another incarnation was, and a CREATE may have succeeded since": {
+        "ownership": _evidence(created_on=_EARLIER),
+        "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent"),
+    },
+    "a DROP was under way": {"ownership": _evidence(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
 }
 """Claim states, by row label."""
 
@@ -97,7 +99,7 @@ RECONCILE_CASES: Mapping[str, _Overrides] = {
     "the spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
     "`adoptionPolicy: adopt`": {"spec": {_POLICIES: {"adoption_policy": "adopt"}}},
     "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
-    "`vanishedPolicy: Recreate`": {"spec": {"vanished_policy": "Recreate"}},
+    "`missingPolicy: Recreate`": {"spec": {_POLICIES: {"missing_policy": "Recreate"}}},
 }
 """User inputs for a resource that is not being deleted, by column label."""
 
@@ -108,8 +110,8 @@ DELETION_CASES: Mapping[str, _Overrides] = {
     "`paused: true`": {"spec": {"paused": True}},
     "`abandon-on-delete`": {"abandoned": True},
     "`abandon-on-delete`, misspelt": {"invalid_annotation": "the annotation"},
-    "`hand-over-to`, the heir is there": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
-    "`hand-over-to`, it isn't": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
+    "`transfer-to`, the heir is there": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
+    "`transfer-to`, it isn't": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
 }
 """User inputs for a resource that is being deleted, by column label."""
 

@@ -162,7 +162,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     for kind, spec in SPECS.items():
         demo.cluster.api.create(manifest(kind, "lasting", spec | {"name": "LASTING"}))
     demo.run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
-    assert [each["spec"]["evidence"]["how"] for each in lifecycle.list_items("claims")] == ["created"] * len(SPECS)
+    assert [each["spec"]["ownership"]["origin"] for each in lifecycle.list_items("claims")] == ["created"] * len(SPECS)
     lifecycle.statements, lifecycle.initial_ownership = len(demo.account.statements()), lifecycle.ownership()
 
 

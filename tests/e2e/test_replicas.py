@@ -68,7 +68,7 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run(f"kubectl create secret generic replicas --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     provider = yaml.safe_load((demo.folder / "providerconfig.yaml").read_text())
     provider["spec"]["credentials"]["secretRef"]["name"] = "replicas"
-    provider["spec"] |= {"allowedNamespaces": [SYSTEM_NAMESPACE], "budget": HIGH_RATE_LIMIT}
+    provider["spec"] |= {"allowedNamespaces": [SYSTEM_NAMESPACE], "rateLimit": HIGH_RATE_LIMIT}
     Scenario(demo.cluster).apply([provider])
     for each in (f"DATABASE {DATABASE}", *(f"SCHEMA {DATABASE}.S{number}" for number in range(SCHEMAS))):
         demo.account.execute("FREEHOLD", f"CREATE {each}")
@@ -132,7 +132,7 @@ class Replicas:
         await asyncio.to_thread(self.demo.run, line)
 
     async def set_rate_limit(self, rate_limit: object) -> None:
-        await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM_NAMESPACE, {"spec": {"budget": rate_limit}})
+        await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM_NAMESPACE, {"spec": {"rateLimit": rate_limit}})
 
     async def build_backlog(self) -> None:
         """Lower the rate limit until statements queue up. Replicas can then send them without the API server."""

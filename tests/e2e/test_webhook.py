@@ -39,7 +39,7 @@ def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run("kubectl apply -f providerconfig.yaml")
     # Every DROP first queries the database's contents. Dozens at once would exceed the default rate limit.
     unlimited = {"rate": 10_000, "burst": 10_000}
-    patch = {"spec": {"budget": {"perController": unlimited, "perAccount": unlimited}}}
+    patch = {"spec": {"rateLimit": {"perController": unlimited, "perAccount": unlimited}}}
     target = ("providerconfig/default", f"--namespace={SYSTEM_NAMESPACE}", "--type=merge")
     demo.cluster.kubectl("patch", *target, f"--patch={json.dumps(patch)}")
     demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready {WAIT}")

@@ -67,7 +67,7 @@ def tagged_statements(journal: Iterable[JournalEntry]) -> Iterator[tuple[Journal
             yield (
                 entry,
                 tag["uid"],
-                (f"freehold-{DECLARED_KINDS[tag['kind']].domain.value}", tag["partition"], tag["epoch"]),
+                (f"freehold-{DECLARED_KINDS[tag['kind']].domain.value}", tag["shard"], tag["epoch"]),
             )
 
 

@@ -7,7 +7,7 @@ groups:
     expr: >-
       max by (namespace, kind, reason)
       (freehold_resources{namespace="freehold", ready="False",
-      reason!~"AwaitingHandOver|ClusterHibernated|ObserveOnly|ReadOnly|ReconcilePaused"}) > 0
+      reason!~"TransferPending|ClusterHibernated|ObserveOnly|ReadOnly|ReconcilePaused"}) > 0
     for: 30m
     labels: {severity: warning}
     annotations:
@@ -24,8 +24,8 @@ groups:
       description: >-
         {{ $value }} resources of kind {{ $labels.kind }} own nothing: they lost a conflict, or nobody could check them.
         Their condition Ready says which.
-  - alert: FreeholdClaimsWithoutHolder
-    expr: max by (namespace, kind) (freehold_claims_without_holder{namespace="freehold"}) > 0
+  - alert: FreeholdOrphanedClaims
+    expr: max by (namespace, kind) (freehold_orphaned_claims{namespace="freehold"}) > 0
     for: 1h
     labels: {severity: info}
     annotations:
@@ -60,7 +60,7 @@ groups:
       summary: Requests could not be checked at admission
       description: >-
         They were admitted with a warning, or denied where admission is strict. The logs of the webhook say why.
-  - alert: FreeholdLoginRefused
+  - alert: FreeholdLoginRejected
     # The first refusal begins the series, which so has no increase.
     expr: >-
       sum by (namespace) (increase(freehold_snowflake_logins_total{namespace="freehold", result="CredentialsError"}[1h]) > 0
@@ -72,7 +72,7 @@ groups:
       description: >-
         It isn't tried again before its Secret or ProviderConfig changes, or half an hour later, lest the user be locked.
         `kubectl get providerconfigs --all-namespaces` shows which, with the reason CredentialsError.
-  - alert: FreeholdNothingSent
+  - alert: FreeholdCircuitOpen
     expr: max by (namespace, provider) (freehold_snowflake_breaker_state{namespace="freehold"}) > 0
     for: 15m
     labels: {severity: warning}
@@ -80,14 +80,14 @@ groups:
       summary: Nothing is sent to Snowflake for ProviderConfig {{ $labels.provider }}
       description: >-
         Log-ins or statements have failed again and again without an answer. A condition of the ProviderConfig says how.
-  - alert: FreeholdBudgetExhausted
-    expr: max by (namespace, account) (freehold_snowflake_budget_demand{namespace="freehold"}) >= 1
+  - alert: FreeholdRateLimitSaturated
+    expr: max by (namespace, account) (freehold_snowflake_rate_limit_demand{namespace="freehold"}) >= 1
     for: 1h
     labels: {severity: warning}
     annotations:
       summary: Resources wait for the budget of account {{ $labels.account }}
       description: >-
-        Raise budget.perAccount of its ProviderConfigs, or lengthen their resyncInterval. More replicas don't help.
+        Raise rateLimit.perAccount of its ProviderConfigs, or lengthen their resyncInterval. More replicas don't help.
   - alert: FreeholdDrift
     expr: max by (namespace, kind) (freehold_drifted_resources{namespace="freehold"}) > 0
     for: 1h
@@ -121,7 +121,7 @@ groups:
       description: >-
         Drift in parameters, columns and policies of {{ $value }} objects goes unnoticed. Either their reconciles fail,
         or the budget doesn't suffice for deepResyncInterval.
-  - alert: FreeholdAdmissionRefusals
+  - alert: FreeholdAdmissionDenials
     expr: >-
       sum by (namespace, kind, reason)
       (rate(freehold_admission_requests_total{namespace="freehold", verdict="denied"}[15m])) > 0
@@ -132,19 +132,19 @@ groups:
       description: >-
         Most likely a GitOps tool applies the same manifest again and again; it shows the refusal.
   - alert: FreeholdQueueBacklog
-    expr: max by (namespace, container) (freehold_queue_age_seconds{namespace="freehold"}) > 300
+    expr: max by (namespace, container) (freehold_workqueue_oldest_item_age_seconds{namespace="freehold"}) > 300
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: Resources wait {{ $value | humanizeDuration }} for the {{ $labels.container }} controller
       description: >-
         Unless an account's budget is exhausted, give the controller more replicas.
-  - alert: FreeholdPartitionsUnheld
-    expr: sum by (namespace, container) (freehold_partitions{namespace="freehold"}) < 64
+  - alert: FreeholdShardsUnassigned
+    expr: sum by (namespace, container) (freehold_shards_owned{namespace="freehold"}) < 64
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The {{ $labels.container }} controller holds only {{ $value }} of its 64 partitions
+      summary: The {{ $labels.container }} controller holds only {{ $value }} of its 64 shards
       description: >-
         Nobody works on the resources of the others. `freehold doctor` checks the Leases.
 - name: freehold-components

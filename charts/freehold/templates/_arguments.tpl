@@ -48,10 +48,10 @@
 {{- if has $component (list "account" "schema") }}
 - --mode={{ $values.mode }}
 - --installation-id={{ $values.installationID | default (printf "%s/%s" $release.Namespace $release.Name) }}
-- --controller-rate={{ $values.budget.perController.rate }}
-- --controller-burst={{ $values.budget.perController.burst }}
-- --account-rate={{ $values.budget.perAccount.rate }}
-- --account-burst={{ $values.budget.perAccount.burst }}
+- --controller-rate={{ $values.rateLimit.perController.rate }}
+- --controller-burst={{ $values.rateLimit.perController.burst }}
+- --account-rate={{ $values.rateLimit.perAccount.rate }}
+- --account-burst={{ $values.rateLimit.perAccount.burst }}
   {{- if $values.workloadIdentity.enabled }}
 - --workload-identity-token=/var/run/secrets/snowflake/token
   {{- end }}

@@ -40,7 +40,7 @@ spec:
       expression: "request.operation == 'DELETE' ? oldObject : object"
     - name: blank
       expression: >-
-        !has(variables.claim.spec.evidence) && !has(variables.claim.spec.mark) && !has(variables.claim.spec.intent)
+        !has(variables.claim.spec.ownership) && !has(variables.claim.spec.createAttempt) && !has(variables.claim.spec.intent)
         && !has(variables.claim.spec.progress)
     - name: kept
       expression: >-

@@ -105,7 +105,7 @@ subjects:
   {{- end }}
 {{- end }}
 ---
-# Leases say which member of a domain works on which partition, and which process logs in as a user of Snowflake. Those
+# Leases say which member of a domain works on which shard, and which process logs in as a user of Snowflake. Those
 # of lost members, and of log-ins, are deleted once nobody needs them.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

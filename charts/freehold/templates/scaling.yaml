@@ -34,7 +34,7 @@ spec:
     {{- else }}
     - type: Pods
       pods:
-        metric: {name: freehold_queue_age_seconds}
+        metric: {name: freehold_workqueue_oldest_item_age_seconds}
         target: {type: AverageValue, averageValue: {{ quote .queueAgeSeconds }}}
     {{- end }}
   {{- with .behavior }}

@@ -103,7 +103,7 @@ class Tenant:
             "user": user,
             "authenticationType": "UsernamePassword",
             "credentials": {"secretRef": {"name": name, "key": "password"}},
-            "budget": HIGH_RATE_LIMIT,
+            "rateLimit": HIGH_RATE_LIMIT,
         }
         merged = {field: value for field, value in {**defaults, **spec}.items() if value is not None}
         self.apply("ProviderConfig", name, spec=merged)

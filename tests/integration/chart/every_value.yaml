@@ -34,7 +34,7 @@ certificates:
     -----BEGIN CERTIFICATE-----
     AAAA
     -----END CERTIFICATE-----
-budget:
+rateLimit:
   perController: {rate: 1, burst: 2}
   perAccount: {rate: 3, burst: 10000}
 workloadIdentity: {enabled: true, audience: snowflake.example, namespaces: [default]}

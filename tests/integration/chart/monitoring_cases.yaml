@@ -3,25 +3,25 @@
 alerts:
   FreeholdResourcesNotReady:
     fires:
-      freehold_resources{kind="Table",ready="False",reason="Vanished",pod="a"}: 2+0x180
-      freehold_resources{kind="Table",ready="False",reason="Vanished",pod="b"}: 2+0x180
+      freehold_resources{kind="Table",ready="False",reason="ExternalObjectMissing",pod="a"}: 2+0x180
+      freehold_resources{kind="Table",ready="False",reason="ExternalObjectMissing",pod="b"}: 2+0x180
     quiet:
       freehold_resources{kind="Table",ready="False",reason="ReconcilePaused"}: 1+0x180
       freehold_resources{kind="Table",ready="False",reason="DependencyNotReady"}: _x170 1+0x10
-      freehold_resources{namespace="other",kind="Table",ready="False",reason="Vanished"}: 1+0x180
+      freehold_resources{namespace="other",kind="Table",ready="False",reason="ExternalObjectMissing"}: 1+0x180
   FreeholdUnclaimedResources:
     fires:
       freehold_unclaimed_resources{kind="Table",pod="a"}: 1+0x170 stale
       freehold_unclaimed_resources{kind="Table",pod="b"}: _x171 1+0x9
     quiet:
       freehold_unclaimed_resources{kind="Table"}: 0+0x180
-  FreeholdClaimsWithoutHolder:
+  FreeholdOrphanedClaims:
     fires:
-      freehold_claims_without_holder{kind="Table",pod="a"}: 1+0x180
-      freehold_claims_without_holder{kind="Table",pod="b"}: 1+0x180
+      freehold_orphaned_claims{kind="Table",pod="a"}: 1+0x180
+      freehold_orphaned_claims{kind="Table",pod="b"}: 1+0x180
     quiet:
-      freehold_claims_without_holder{kind="Table",pod="a"}: 0+0x180
-      freehold_claims_without_holder{kind="Table",pod="b"}: 0+0x180
+      freehold_orphaned_claims{kind="Table",pod="a"}: 0+0x180
+      freehold_orphaned_claims{kind="Table",pod="b"}: 0+0x180
   FreeholdCertificateExpires:
     fires:
       freehold_webhook_certificate_expiry_timestamp_seconds{pod="a"}: 1000000+0x180
@@ -43,34 +43,34 @@ alerts:
     quiet:
       freehold_admission_requests_total{verdict="allowed",pod="a"}: 0+1x180
       freehold_admission_requests_total{verdict="allowed",pod="b"}: 0+1x180
-  FreeholdAdmissionRefusals:
+  FreeholdAdmissionDenials:
     fires:
       freehold_admission_requests_total{kind="Table",verdict="denied",pod="a"}: 0+1x180
       freehold_admission_requests_total{kind="Table",verdict="denied",pod="b"}: 0+1x180
     quiet:
       freehold_admission_requests_total{kind="Table",verdict="denied",pod="a"}: 0+0x170 5+0x9
       freehold_admission_requests_total{kind="Table",verdict="denied",pod="b"}: 0+0x170 5+0x9
-  FreeholdLoginRefused:
+  FreeholdLoginRejected:
     fires:
       freehold_snowflake_logins_total{result="CredentialsError",pod="a"}: _x170 1+0x10
       freehold_snowflake_logins_total{result="CredentialsError",pod="b"}: _x170 1+0x10
     quiet:
       freehold_snowflake_logins_total{result="CredentialsError",pod="a"}: 1+0x180
       freehold_snowflake_logins_total{result="CredentialsError",pod="b"}: 1+0x180
-  FreeholdNothingSent:
+  FreeholdCircuitOpen:
     fires:
       freehold_snowflake_breaker_state{provider="n/p",pod="a"}: 1+0x180
       freehold_snowflake_breaker_state{provider="n/p",pod="b"}: 2+0x180
     quiet:
       freehold_snowflake_breaker_state{provider="n/p",pod="a"}: 0+0x180
       freehold_snowflake_breaker_state{provider="n/p",pod="b"}: 0+0x180
-  FreeholdBudgetExhausted:
+  FreeholdRateLimitSaturated:
     fires:
-      freehold_snowflake_budget_demand{account="A",pod="a"}: 1+0x180
-      freehold_snowflake_budget_demand{account="A",pod="b"}: 1+0x180
+      freehold_snowflake_rate_limit_demand{account="A",pod="a"}: 1+0x180
+      freehold_snowflake_rate_limit_demand{account="A",pod="b"}: 1+0x180
     quiet:
-      freehold_snowflake_budget_demand{account="A",pod="a"}: 0.4+0x180
-      freehold_snowflake_budget_demand{account="A",pod="b"}: 0.4+0x180
+      freehold_snowflake_rate_limit_demand{account="A",pod="a"}: 0.4+0x180
+      freehold_snowflake_rate_limit_demand{account="A",pod="b"}: 0.4+0x180
   FreeholdDrift:
     fires:
       freehold_drifted_resources{kind="Table",pod="a"}: 1+0x180
@@ -101,19 +101,19 @@ alerts:
       freehold_deep_observations_overdue{kind="Table",pod="b"}: 0+0x180
   FreeholdQueueBacklog:
     fires:
-      freehold_queue_age_seconds{container="schema",pod="a"}: 400+0x180
-      freehold_queue_age_seconds{container="schema",pod="b"}: 400+0x180
+      freehold_workqueue_oldest_item_age_seconds{container="schema",pod="a"}: 400+0x180
+      freehold_workqueue_oldest_item_age_seconds{container="schema",pod="b"}: 400+0x180
     quiet:
-      freehold_queue_age_seconds{container="schema",pod="a"}: 200+0x180
-      freehold_queue_age_seconds{container="schema",pod="b"}: 200+0x180
-  FreeholdPartitionsUnheld:
+      freehold_workqueue_oldest_item_age_seconds{container="schema",pod="a"}: 200+0x180
+      freehold_workqueue_oldest_item_age_seconds{container="schema",pod="b"}: 200+0x180
+  FreeholdShardsUnassigned:
     fires:
-      freehold_partitions{container="schema",pod="a"}: 21+0x180
-      freehold_partitions{container="schema",pod="b"}: 21+0x180
-      freehold_partitions{container="account"}: 64+0x180
+      freehold_shards_owned{container="schema",pod="a"}: 21+0x180
+      freehold_shards_owned{container="schema",pod="b"}: 21+0x180
+      freehold_shards_owned{container="account"}: 64+0x180
     quiet:
-      freehold_partitions{container="schema",pod="a"}: 32+0x180
-      freehold_partitions{container="schema",pod="b"}: 32+0x180
+      freehold_shards_owned{container="schema",pod="a"}: 32+0x180
+      freehold_shards_owned{container="schema",pod="b"}: 32+0x180
   FreeholdDown:
     fires:
       freehold_kubernetes_requests_total{container="webhook"}: 0+1x180
@@ -129,15 +129,15 @@ alerts:
       freehold_kubernetes_requests_total{container="schema",pod="b"}: 0+1x180
 panels:
   series:
-    freehold_queue_age_seconds{pod="a"}: 0+0x180
-    freehold_queue_age_seconds{pod="b"}: 0+0x180
+    freehold_workqueue_oldest_item_age_seconds{pod="a"}: 0+0x180
+    freehold_workqueue_oldest_item_age_seconds{pod="b"}: 0+0x180
     freehold_resources{kind="Table",ready="True",reason="Available",pod="a"}: 10+0x180
     freehold_resources{kind="Table",ready="True",reason="Available",pod="b"}: 10+0x180
-    freehold_resources{kind="Table",ready="False",reason="Vanished",pod="a"}: 2+0x180
-    freehold_resources{kind="Table",ready="False",reason="Vanished",pod="b"}: 2+0x180
+    freehold_resources{kind="Table",ready="False",reason="ExternalObjectMissing",pod="a"}: 2+0x180
+    freehold_resources{kind="Table",ready="False",reason="ExternalObjectMissing",pod="b"}: 2+0x180
     freehold_resources{kind="Table",ready="False",reason="ReconcilePaused",pod="a"}: 1+0x180
     freehold_resources{kind="Table",ready="False",reason="ReconcilePaused",pod="b"}: 1+0x180
-    freehold_resources{namespace="other",kind="Table",ready="False",reason="Vanished"}: 50+0x180
+    freehold_resources{namespace="other",kind="Table",ready="False",reason="ExternalObjectMissing"}: 50+0x180
     freehold_drifted_resources{kind="Table",pod="a"}: 3+0x180
     freehold_drifted_resources{kind="Table",pod="b"}: 3+0x180
     freehold_deep_observations_overdue{kind="Table",pod="a"}: 1+0x180

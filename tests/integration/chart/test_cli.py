@@ -128,7 +128,7 @@ def test_release_fails_if_claim_is_acquired_during_confirmation(
 ) -> None:
     process = releaser.start("claims", "release", "sales")
     assert process.stdout is not None
-    while "evidence" not in process.stdout.readline():
+    while "ownership" not in process.stdout.readline():
         assert process.poll() is None, process.stderr
     holder = claim["spec"]["holder"] | {"name": "heir"}
     path = f"{CLAIMS}/{IDENTITY.hash}"

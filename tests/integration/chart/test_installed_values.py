@@ -45,7 +45,7 @@ DEPLOYMENTS = f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments"
 VALUES = (
     *(f"watchNamespaces={{{TEAM}}}", f"secretNamespaces={{{TEAM}}}", "protectSecrets=false"),
     *("installationID=west", "conflictDetail=none", "disabledKinds={Share}", "workloadIdentity.namespaces={other}"),
-    *(f"budget.perController.rate={RATE}", "budget.perController.burst=1"),
+    *(f"rateLimit.perController.rate={RATE}", "rateLimit.perController.burst=1"),
     *("metrics.tls.enabled=true", "metrics.authentication=true"),
     *("postgres.enabled=true", "fieldExports.enabled=true", "sqlStatements.enabled=true"),
 )
@@ -150,7 +150,7 @@ def run_release(
         reader = ("--clusterrole=freehold-metrics-reader", f"--serviceaccount={TEAM}:prometheus")
         release.kubectl("create", "clusterrolebinding", "prometheus", *reader)
         team.apply_secret("default", PASSWORD)
-        team.apply_provider("ANNA", budget=None)
+        team.apply_provider("ANNA", rateLimit=None)
 
         running_release = RunningRelease(
             replace(release, values=(*release.values, *certificates)), team, tmp_path_factory.mktemp("pods")
@@ -218,7 +218,7 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
     team = running.team
     team.apply_secret("held", PASSWORD)
     team.kubectl("patch", "secret/held", "--type=merge", "-p", json.dumps({"metadata": {"finalizers": [IN_USE]}}))
-    team.apply_provider("ANNA", "held", budget=None)
+    team.apply_provider("ANNA", "held", rateLimit=None)
     team.wait_ready("providerconfig", "held")
     team.kubectl(
         "patch",
@@ -228,7 +228,7 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
         "-p",
         '{"status": {"heldSecret": "held"}}',
     )
-    team.apply_provider("ANNA", "held", budget=None, resyncInterval="1h")
+    team.apply_provider("ANNA", "held", rateLimit=None, resyncInterval="1h")
     team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} by hand")
     team.kubectl("patch", "secret/held", "--type=merge", "-p", '{"metadata": {"finalizers": null}}')
     wait_until(
@@ -237,7 +237,7 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
 
 
 def test_statements_carry_installation_id_and_respect_rate_limit(running: RunningRelease) -> None:
-    metric = "freehold_snowflake_budget_wait_seconds_count"
+    metric = "freehold_snowflake_rate_limit_wait_seconds_count"
     start, before = time.monotonic(), running.metric_sum("account", metric)
     for name in "one", "two":
         running.team.apply("Database", name, spec={"name": f"TUNED_{name}"})
@@ -257,9 +257,11 @@ def test_conflict_message_does_not_name_owner(running: RunningRelease) -> None:
 
 def test_disallowed_host_and_workload_identity_are_rejected(running: RunningRelease) -> None:
     running.team.apply_provider(
-        "ANNA", "elsewhere", port=1, budget=None, credentials={"secretRef": {"name": "default", "key": "password"}}
+        "ANNA", "elsewhere", port=1, rateLimit=None, credentials={"secretRef": {"name": "default", "key": "password"}}
     )
-    running.team.apply_provider(None, "workload", budget=None, authenticationType="WorkloadIdentity", credentials=None)
+    running.team.apply_provider(
+        None, "workload", rateLimit=None, authenticationType="WorkloadIdentity", credentials=None
+    )
     running.team.wait_for_reason("providerconfig", "elsewhere", "HostNotAllowed")
     running.team.wait_for_reason("providerconfig", "workload", "WorkloadIdentityNotAllowed")
 

@@ -113,5 +113,5 @@ def test_alerts_exclude_intentional_not_ready_reasons() -> None:
 
 
 def test_unowned_shard_alert_uses_shard_count() -> None:
-    [rule] = (each for each in RULES if each["alert"] == "FreeholdPartitionsUnheld")
+    [rule] = (each for each in RULES if each["alert"] == "FreeholdShardsUnassigned")
     assert rule["expr"].endswith(f"< {SHARD_COUNT}")

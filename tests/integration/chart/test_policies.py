@@ -25,14 +25,14 @@ SCHEMA = service_account("schema")
 OTHER_ACCOUNT = "system:serviceaccount:other:other-freehold-account"
 
 OWNERSHIP_PROOF = {
-    "how": "created",
+    "origin": "created",
     "createdOn": "2026-01-01T00:00:00.000Z",
     "role": "R",
     "time": "2026-01-01T00:00:00Z",
 }
 PROTECTED_FIELDS = {
-    "evidence": OWNERSHIP_PROOF,
-    "mark": {"attempt": 1, "outcome": "sent", "since": "2026-01-01T00:00:00Z"},
+    "ownership": OWNERSHIP_PROOF,
+    "createAttempt": {"attempt": 1, "outcome": "sent", "since": "2026-01-01T00:00:00Z"},
     "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
 }
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
@@ -126,7 +126,7 @@ def test_garbage_collector_cannot_change_claim_spec(release: Release) -> None:
     release.bind("collector", "cluster-admin", GARBAGE_COLLECTOR)
     try:
         assert not try_replace(release, GARBAGE_COLLECTOR, {})
-        assert CLAIM_DENIAL in try_replace(release, GARBAGE_COLLECTOR, {"evidence": OWNERSHIP_PROOF})
+        assert CLAIM_DENIAL in try_replace(release, GARBAGE_COLLECTOR, {"ownership": OWNERSHIP_PROOF})
     finally:
         release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/collector")
 
@@ -181,7 +181,7 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
             "a claim of the other",
         )
         assert not try_replace(release, SCHEMA, {"intent": None})
-        assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"evidence": None})
+        assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"ownership": None})
     finally:
         other.uninstall()
         release.install()

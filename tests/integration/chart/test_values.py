@@ -127,7 +127,7 @@ def test_autoscaler_controls_replicas(objects: Objects, component: str) -> None:
     if component == "webhook":
         assert metric["resource"]["target"]["averageValue"] == "300m"
     else:
-        assert metric["pods"]["metric"]["name"] == "freehold_queue_age_seconds"
+        assert metric["pods"]["metric"]["name"] == "freehold_workqueue_oldest_item_age_seconds"
         assert metric["pods"]["target"]["averageValue"] == "10"
 
 
@@ -239,7 +239,7 @@ def test_notes_describe_only_enabled_components(
         ("schema.autoscaling.cpu=1", "additional properties 'cpu' not allowed"),
         ("schema.resources.limit.cpu=1", "'limit'"),
         ("disabledKinds={Tables}", "/disabledKinds/0"),
-        ("budget.perAccount.rate=0", "/budget/perAccount/rate"),
+        ("rateLimit.perAccount.rate=0", "/rateLimit/perAccount/rate"),
         ("protectSecrets=null", "missing property 'protectSecrets'"),
         ("account.enabled=false", "schema.enabled needs account.enabled"),
         ("account.enabled=false,schema.enabled=false", "no controller would run"),

@@ -109,7 +109,7 @@ def _break_release(tenant: Tenant) -> None:
     (claim,) = [
         each
         for each in json.loads(tenant.kubectl("get", "claims", "-ojson").stdout)["items"]
-        if "evidence" in each["spec"]
+        if "ownership" in each["spec"]
     ]
     claim["spec"]["holder"]["since"] = "2020-01-01T00:00:00Z"
     tenant.kubectl(

@@ -30,10 +30,10 @@ async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: Kub
     acquired = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
     assert isinstance(acquired, Acquired)
     now = datetime(2026, 11, 30, tzinfo=UTC)
-    proof = OwnershipProof(how="adopted", created_on=now, role="R", time=now)
-    await store.replace(acquired.claim, acquired.claim.spec.model_copy(update={"evidence": proof}))
+    proof = OwnershipProof(origin="adopted", created_on=now, role="R", time=now)
+    await store.replace(acquired.claim, acquired.claim.spec.model_copy(update={"ownership": proof}))
     heading, row = control_plane.kubectl("get", "cl", identity.hash).stdout.splitlines()
-    assert heading.split() == ["NAME", "KIND", "OWNER", "ACCOUNT", "FQN", "EVIDENCE", "AGE"]
+    assert heading.split() == ["NAME", "KIND", "OWNER", "ACCOUNT", "FQN", "ORIGIN", "AGE"]
     expected = [identity.hash, "Table", f"{namespace}/orders", "ACME.PROD", '"D"."S"."orders"', "adopted"]
     assert row.split()[:6] == expected
 

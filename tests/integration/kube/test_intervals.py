@@ -12,7 +12,7 @@ VALID = [
     {"resyncInterval": "10s", "deepResyncInterval": "1m"},
     {"resyncInterval": "24h", "deepResyncInterval": "168h"},
     {"resyncInterval": "1440m", "deepResyncInterval": "604800s"},
-    {"budget": {"perController": {"rate": 1, "burst": 1}, "perAccount": {"rate": 10_000, "burst": 10_000}}},
+    {"rateLimit": {"perController": {"rate": 1, "burst": 1}, "perAccount": {"rate": 10_000, "burst": 10_000}}},
 ]
 
 INVALID = [
@@ -21,8 +21,8 @@ INVALID = [
     ({"deepResyncInterval": "59s"}, "deepResyncInterval must be from 1m to 168h"),
     ({"deepResyncInterval": "999999h"}, "deepResyncInterval must be from 1m to 168h"),
     ({"resyncInterval": "5 minutes"}, "spec.resyncInterval"),
-    ({"budget": {"perAccount": {"rate": 0, "burst": 1}}}, "spec.budget.perAccount.rate"),
-    ({"budget": {"perAccount": {"rate": 5}}}, "spec.budget.perAccount.burst"),
+    ({"rateLimit": {"perAccount": {"rate": 0, "burst": 1}}}, "spec.rateLimit.perAccount.rate"),
+    ({"rateLimit": {"perAccount": {"rate": 5}}}, "spec.rateLimit.perAccount.burst"),
 ]
 
 

@@ -23,7 +23,7 @@ from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cluster_context import PrimaryClient
 from freehold_controllers.postgres.sql_client import PsycopgClient, SqlError, SuperuserLogin
 from freehold_controllers.runtime.manager import Manager
-from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.pki import LocalCA
 from tests.harness.fakes.cnpg.world import PostgresWorld

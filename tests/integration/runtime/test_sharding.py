@@ -171,7 +171,7 @@ def test_replica_responds_to_rate_demand_before_lease_renewal(tenant: Tenant, tm
     try:
         replica.wait_ready()
         wait_until(
-            lambda: f"freehold_partitions {SHARD_COUNT}" in replica.metrics(),
+            lambda: f"freehold_shards_owned {SHARD_COUNT}" in replica.metrics(),
             DEADLINE,
             "the replica to hold all shards",
         )
@@ -192,7 +192,7 @@ def test_each_replica_reconciles_its_own_shards(scenario: ShardingScenario) -> N
             scenario.apply_and_wait(name, "made")
             senders.add(scenario.sender("CREATE", name))
     scenario.group.until(
-        lambda: all(f"freehold_partitions {SHARD_COUNT / 2}" in each.metrics() for each in senders), "gauges"
+        lambda: all(f"freehold_shards_owned {SHARD_COUNT / 2}" in each.metrics() for each in senders), "gauges"
     )
     assert not scenario.violations()
 
@@ -250,7 +250,8 @@ def test_replicas_survive_api_server_restart_and_miss_no_change(
     processes = [each.pid for each in replicas]
     control_plane.stop_apiserver()
     scenario.group.until(
-        lambda: all("freehold_partitions 0" in each.metrics() for each in replicas), "all replicas to stop reconciling"
+        lambda: all("freehold_shards_owned 0" in each.metrics() for each in replicas),
+        "all replicas to stop reconciling",
     )
     for each in replicas:
         each.disconnected = True

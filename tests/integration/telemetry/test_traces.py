@@ -41,7 +41,7 @@ def test_resource_is_traced_from_admission_to_each_statement(env: TelemetryEnvir
         """Spans are exported when they end, so a reconcile may arrive in a later batch than its statement."""
         parents = {span.parent_span_id for span in created()}
         reconciles = {
-            span.span_id for span in find_spans("freehold-account", "reconcile", freehold_result="done", **resource)
+            span.span_id for span in find_spans("freehold-account", "reconcile", freehold_result="success", **resource)
         }
         admitted = find_spans(
             "freehold-webhook", "admission", freehold_operation="CREATE", freehold_result="allowed", **resource

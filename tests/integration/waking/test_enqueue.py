@@ -125,7 +125,7 @@ def test_missing_parent_given_by_name_is_reported_without_create_attempt(tenant:
     )
     assert "spec.databaseRef" in message
     assert not tenant.emulator.statements("^CREATE", since=before)
-    assert [each.get("mark") for each in tenant.claims(f'{name}"."S')] == [None]
+    assert [each.get("createAttempt") for each in tenant.claims(f'{name}"."S')] == [None]
     tenant.apply("Database", "db", spec={"name": name})
     tenant.wait_ready("schema", "s")
 

@@ -50,7 +50,7 @@ def started_deployment(
     try:
         # Use a long admission deadline, so that decisions do not depend on machine load.
         new_deployment.register(
-            *(new_deployment.start_replica("--drain=0.5", "--budget=25").url for _ in range(REPLICAS))
+            *(new_deployment.start_replica("--drain=0.5", "--timeout=25").url for _ in range(REPLICAS))
         )
         yield new_deployment
     finally:

@@ -58,7 +58,7 @@ async def service(deployment: WebhookDeployment) -> AsyncIterator[FakeService]:
 
 
 def start_pod(webhook: WebhookDeployment) -> WebhookProcess:
-    return webhook.start_replica("--drain=2", "--budget=25", "--strict")
+    return webhook.start_replica("--drain=2", "--timeout=25", "--strict")
 
 
 async def test_rolling_update_under_load_fails_no_admission(service: FakeService, account: VerifiedAccount) -> None:

@@ -204,7 +204,7 @@ async def test_concurrently_starting_replicas_agree_on_one_trusted_ca(
     folders = create_folders(tmp_path, 3)
     options = f"--self-managed-secret={SECRET[0]}/{SECRET[1]}"
     replicas = [
-        deployment.start_replica(f"--certificate-dir={folder}", options, "--budget=25", "--drain=0")
+        deployment.start_replica(f"--certificate-dir={folder}", options, "--timeout=25", "--drain=0")
         for folder in folders
     ]
     deployment.register(*(replica.url for replica in replicas), trusted=[])

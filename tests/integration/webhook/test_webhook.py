@@ -79,8 +79,8 @@ async def test_recreated_holder_keeps_proof_of_ownership(account: VerifiedAccoun
     store = ClaimStore(account.controller, resolve_holder)
     claim = await account.claim("AGAIN")
     assert claim is not None
-    proof = OwnershipProof(how="created", created_on=store.now(), role="FREEHOLD", time=store.now())
-    await store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
+    proof = OwnershipProof(origin="created", created_on=store.now(), role="FREEHOLD", time=store.now())
+    await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
     await account.kube.delete(DATABASE, "again", namespace)
     second = await account.create(body)
     claim = await account.claim("AGAIN")
@@ -88,7 +88,7 @@ async def test_recreated_holder_keeps_proof_of_ownership(account: VerifiedAccoun
     assert isinstance(second, Object)
     assert first.uid != second.uid
     assert claim is not None
-    assert claim.spec.evidence == proof
+    assert claim.spec.ownership == proof
     assert claim.spec.holder.uid == second.uid
 
 

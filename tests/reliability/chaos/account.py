@@ -21,7 +21,7 @@ LIMITED_USER, LIMITED_ROLE = "BERT", "SHORTSIGHTED"
 FOREIGN_ROLE = "ACCOUNTADMIN"
 """Role that creates and changes foreign objects."""
 
-FOREIGN_OBJECT_REASONS = frozenset({"NotVisible", "OwnedByOther", "Replaced", "ResourceAlreadyExists"})
+FOREIGN_OBJECT_REASONS = frozenset({"NotVisible", "OwnedByAnotherRole", "Replaced", "ResourceAlreadyExists"})
 """Condition reasons that report a foreign object, which Freehold must not change."""
 
 Row = Mapping[str, Any]

@@ -174,11 +174,11 @@ def _summarize_resource(obj: Object) -> dict[str, object]:
 
 
 def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
-    ownership, attempt = spec.get("evidence") or {}, spec.get("mark") or {}
+    ownership, attempt = spec.get("ownership") or {}, spec.get("createAttempt") or {}
     return {
         "holder": f"{spec['holder']['kind']} {spec['holder']['name']}",
-        "evidence": ownership.get("how"),
-        "holds": ownership.get("holds"),
+        "ownership": ownership.get("origin"),
+        "valueHashes": ownership.get("valueHashes"),
         "unknown": "since" in attempt,
         "outcome": attempt.get("outcome"),
         "intent": spec.get("intent"),

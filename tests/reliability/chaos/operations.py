@@ -77,9 +77,9 @@ async def _confirm_force_new(case: CrashCase) -> None:
 
 async def _prepare_transfer(case: CrashCase) -> None:
     await _create(case)
-    await case.annotate("a", "hand-over-to", f"{case.lane.name}/{case.name('b')}")
+    await case.annotate("a", "transfer-to", f"{case.lane.name}/{case.name('b')}")
     await case.apply("b")
-    await until(lambda: _has_reason(case, "b", "AwaitingHandOver"), "the transfer target to report AwaitingHandOver")
+    await until(lambda: _has_reason(case, "b", "TransferPending"), "the transfer target to report TransferPending")
 
 
 def _is_transferred(case: CrashCase) -> bool:

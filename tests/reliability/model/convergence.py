@@ -66,7 +66,7 @@ class FinalState:
     @property
     def owns_object(self) -> bool:
         """True if the resource's claim proves ownership of the existing object."""
-        ownership = self.claim.evidence if self.claim and self.holds_claim else None
+        ownership = self.claim.ownership if self.claim and self.holds_claim else None
         return ownership is not None and self.object_ is not None and ownership.created_on == self.object_.created_on
 
     @property
@@ -132,15 +132,15 @@ class FinalState:
 
 REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.CONFLICT_DETECTED: lambda state: state.claim is not None and not state.holds_claim,
-    Reason.AWAITING_HAND_OVER: lambda state: state.claim is not None and not state.holds_claim,
+    Reason.TRANSFER_PENDING: lambda state: state.claim is not None and not state.holds_claim,
     Reason.RESOURCE_ALREADY_EXISTS: lambda state: (
         state.object_ is not None and state.holds_claim and not state.owns_object
     ),
     Reason.REPLACED: lambda state: state.object_ is not None and state.holds_claim and not state.owns_object,
-    Reason.VANISHED: lambda state: state.holds_claim and not state.owns_object,
+    Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.holds_claim and not state.owns_object,
     Reason.NOT_VISIBLE: lambda state: state.foreign_owned or (state.limited_visibility and state.object_ is None),
     Reason.DEPENDENCY_NOT_READY: lambda state: state.dependency_missing,
-    Reason.OWNED_BY_OTHER: lambda state: state.foreign_owned,
+    Reason.OWNED_BY_ANOTHER_ROLE: lambda state: state.foreign_owned,
     Reason.OBSERVE_ONLY: lambda state: state.object_ is None or state.foreign_owned,
     Reason.RECONCILE_PAUSED: lambda state: common_spec(state.resource).paused,
     Reason.IDENTITY_CHANGED: lambda state: any(
@@ -151,7 +151,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.RECONCILE_ERROR: lambda state: state.foreign_owned or state.create_forbidden,
     Reason.DELETE_BLOCKED: lambda state: (
         common_spec(state.resource).paused
-        or get_annotation(state.resource, "hand-over-to") is not None
+        or get_annotation(state.resource, "transfer-to") is not None
         or state.foreign_owned
         or state.limited_visibility
         or state.has_contents
@@ -194,7 +194,7 @@ def _stable_state(env: ModelEnvironment) -> dict[str, dict[Any, Any]]:
 
 
 def _without_create_attempt(spec: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: part for name, part in spec.items() if name != "mark"}
+    return {name: part for name, part in spec.items() if name != "createAttempt"}
 
 
 def _verify_resource(env: ModelEnvironment, invariants: Invariants, resource: Object) -> None:

@@ -48,7 +48,7 @@ def is_retained(env: ModelEnvironment, resource: Object, claim: ClaimSpec) -> bo
     """Return True if the user wants to keep the object when its resource is deleted."""
     spec, config = common_spec(resource), env.users.config_of(resource.key)
     orphaned = (config.spec.get("deletion") or {}).get("default") == "Orphan"
-    adopted = claim.evidence is not None and claim.evidence.how == "adopted"
+    adopted = claim.ownership is not None and claim.ownership.origin == "adopted"
     return (
         get_annotation(resource, "abandon-on-delete") == "true"
         or config.annotations.get(f"{PREFIX}abandon-dependents") == "true"
@@ -99,7 +99,11 @@ class Invariants(ModelListener):
     def _pending_creates(self, key: Key) -> frozenset[str]:
         """Return the FQNs for which a resource has a create attempt with an unknown outcome."""
         claims = [ClaimSpec.model_validate(each.spec) for each in self._env.users.claims]
-        pending = [each for each in claims if holder_of(each) == key and each.mark and each.mark.since]
+        pending = [
+            each
+            for each in claims
+            if holder_of(each) == key and each.create_attempt and each.create_attempt.pending_since
+        ]
         return frozenset(each.identity.fqn for each in pending)
 
     # --- Statements ---
@@ -130,7 +134,7 @@ class Invariants(ModelListener):
         assert claim is not None, f"no claim for {write}"
         assert holder_of(claim) == write.sender, f"{write} although {claim.holder} holds the claim"
         object_ = find_object(self._env.account, write.ref)
-        owned_created_on = claim.evidence.created_on if claim.evidence else None
+        owned_created_on = claim.ownership.created_on if claim.ownership else None
         if object_ is not None and "COMMENT =" in write.text:
             self.commented[object_.created_on] = write.sender
         if write.verb == "CREATE":
@@ -138,7 +142,9 @@ class Invariants(ModelListener):
             assert not others, f"{write} was sent, but the resource owns {others}"
             altering = write.text.startswith("CREATE OR ALTER")
             assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
-            assert altering or (claim.mark and claim.mark.since), f"{write} was sent without a recorded create attempt"
+            assert altering or (claim.create_attempt and claim.create_attempt.pending_since), (
+                f"{write} was sent without a recorded create attempt"
+            )
             if not altering:
                 self._failed_creates.add(claim.identity.fqn)
                 return
@@ -181,8 +187,10 @@ class Invariants(ModelListener):
         if write.verb == "CREATE" and creates_object and write.ref not in self._retained:
             claim = self._get_claim(write.ref)
             assert claim is not None, f"no claim would record the object of a late {write}"
-            assert claim.mark, f"the object of a late {write} would not be recognized as owned"
-            assert claim.mark.since or claim.evidence, f"the object of a late {write} would not be recognized as owned"
+            assert claim.create_attempt, f"the object of a late {write} would not be recognized as owned"
+            assert claim.create_attempt.pending_since or claim.ownership, (
+                f"the object of a late {write} would not be recognized as owned"
+            )
 
     # --- Claims ---
 
@@ -191,7 +199,7 @@ class Invariants(ModelListener):
         new = ClaimSpec.model_validate(after.spec) if after else None
         if old and new and old.holder.key != new.holder.key:
             self._check_holder_change(old, new)
-        elif new and new.evidence and (old is None or old.evidence != new.evidence):
+        elif new and new.ownership and (old is None or old.ownership != new.ownership):
             self._check_ownership_proof(old, new)
         elif old and new is None:
             self._check_release(old)
@@ -201,22 +209,22 @@ class Invariants(ModelListener):
         if holder is None or not old.may_own_object:
             assert not new.may_own_object, f"{new.holder} took over the ownership record of {old.holder}"
             return
-        assert get_annotation(holder, "hand-over-to") == new.holder.namespaced_name, (
+        assert get_annotation(holder, "transfer-to") == new.holder.namespaced_name, (
             f"{old.holder} lost its claim to {new.holder}"
         )
-        assert new.evidence == old.evidence, f"{new.holder} did not receive the proof of ownership"
+        assert new.ownership == old.ownership, f"{new.holder} did not receive the proof of ownership"
 
     def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
-        ownership, key = new.evidence, holder_of(new)
+        ownership, key = new.ownership, holder_of(new)
         assert ownership is not None
         object_ = find_object(self._env.account, claimed_object(new))
         resource = self._env.users.get(key)
-        if ownership.how == "adopted":
+        if ownership.origin == "adopted":
             assert resource is not None
             may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
             assert may_adopt, f"{key} adopted an object against its adoption policy"
             return
-        pending_since = old is not None and old.mark is not None and old.mark.since
+        pending_since = old is not None and old.create_attempt is not None and old.create_attempt.pending_since
         owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
         by_attempt = bool(pending_since and ownership.created_on >= pending_since and owned)
         assert self.creators.get(ownership.created_on) == key or by_attempt, (
@@ -231,13 +239,20 @@ class Invariants(ModelListener):
             self._retained.add(ref)
             return
         self._retained.discard(ref)
-        if old.mark and old.mark.since:
+        if old.create_attempt and old.create_attempt.pending_since:
             assert not self._is_in_flight("CREATE", ref), f"{key} released its claim while a CREATE is in flight"
         object_ = find_object(self._env.account, ref)
         # An external UNDROP after our observation is also an unavoidable race.
-        if object_ and old.evidence and not self._absent:
-            assert object_.created_on != old.evidence.created_on, f"{key} released the claim for an object that it owns"
-        if object_ and old.mark and old.mark.since and self.creators.get(object_.created_on) == key:
+        if object_ and old.ownership and not self._absent:
+            assert object_.created_on != old.ownership.created_on, (
+                f"{key} released the claim for an object that it owns"
+            )
+        if (
+            object_
+            and old.create_attempt
+            and old.create_attempt.pending_since
+            and self.creators.get(object_.created_on) == key
+        ):
             assert object_.owner != OUR_ROLE, (
                 f"{key} released the claim for an object that its timed-out CREATE created"
             )

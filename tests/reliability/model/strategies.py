@@ -25,7 +25,7 @@ FIELDS: dict[str, tuple[Any, ...]] = {
     "columns": COLUMNS,
     "droppedColumns": (None, ["NOTE"], ["NOTE", "THEIRS"]),
     "deletionPolicy": (None, "Delete", "Orphan"),
-    "vanishedPolicy": (None, "Stop", "Recreate"),
+    "missingPolicy": (None, "Stop", "Recreate"),
     "paused": (None, True),
     "adoptionPolicy": (None, "adopt"),
     "driftPolicy": (None, "detect-only"),
@@ -38,13 +38,13 @@ KINDS_BY_FIELD = {
     "droppedColumns": frozenset({"Table"}),
 }
 """Fields that only some kinds have, with those kinds."""
-POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "observeOnly", "createOrAlter"})
+POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "missingPolicy", "observeOnly", "createOrAlter"})
 CURRENT_SPEC_HASH = "the current spec hash"
 ANNOTATIONS = {
     "abandon-on-delete": (None, "true"),
     "force-destroy": (None, "true"),
     "reconcile-now": (None, "1", "2"),
-    "hand-over-to": (None, "m/c", "n/b"),
+    "transfer-to": (None, "m/c", "n/b"),
     "force-new": (None, CURRENT_SPEC_HASH),
 }
 

@@ -85,7 +85,8 @@ class FinalStages:
                 await self._users.remove(each)
             elif each.spec is not None and each.missing:
                 each.missing = False
-                await self._users.apply(each, **each.spec, vanishedPolicy="Recreate")
+                policies = each.spec.get("managementPolicies", {}) | {"missingPolicy": "Recreate"}
+                await self._users.apply(each, **each.spec | {"managementPolicies": policies})
         return await self.settle() or await self._verify()
 
     async def delete_all(self) -> list[str]:

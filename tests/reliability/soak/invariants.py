@@ -57,7 +57,7 @@ def unsettled_resources(
 def _expected_reasons(resource: SoakResource) -> frozenset[str]:
     if resource.foreign_row is not None:
         return FOREIGN_OBJECT_REASONS
-    return frozenset({"Vanished" if resource.missing else "Available"})
+    return frozenset({"ExternalObjectMissing" if resource.missing else "Available"})
 
 
 def object_problems(resources: Iterable[SoakResource], shown: Objects, lookalikes: Objects) -> Iterator[str]:
@@ -96,7 +96,7 @@ def claim_problems(resources: Iterable[SoakResource], claims: Iterable[ClaimSpec
         entry = (holder, tuple(claim.identity.identity.parts))
         if entry not in unmatched:
             yield f"leftover claim: {claim}"
-        elif claim.evidence is None or claim.in_flight:
+        elif claim.ownership is None or claim.in_flight:
             yield f"claim with a pending operation: {claim}"
         unmatched.discard(entry)
     yield from (f"{key} holds no claim" for key, _ in unmatched)

@@ -93,7 +93,7 @@ class SoakUsers:
         if not await self.is_ready(resource):
             return False
         new_name = f"{resource.name.partition('--')[0]}--{self._random.randrange(10**6)}"
-        annotation = {"metadata": {"annotations": {"freehold.dev/hand-over-to": f"{resource.namespace}/{new_name}"}}}
+        annotation = {"metadata": {"annotations": {"freehold.dev/transfer-to": f"{resource.namespace}/{new_name}"}}}
         old_name, path = resource.name, resource.kind.resource.path
         await with_retries(lambda: self._kube.patch(path, old_name, resource.namespace, annotation))
         if await self._expect_allowed(

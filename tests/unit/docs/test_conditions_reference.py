@@ -17,7 +17,7 @@ INTERNAL_KEYS = {
     "emulator",
     "follows",
     "leaving",
-    "budget-shares",
+    "rate-shares",
     "claim",
     "in-use",
     "holder",

@@ -86,13 +86,13 @@ def test_message_is_escaped_and_truncated() -> None:
 
 
 def test_undecided_is_allowed_with_warning() -> None:
-    response = response_for(undecided(Cause.NO_ANSWER, "not checked"))
+    response = response_for(undecided(Cause.API_SERVER_UNAVAILABLE, "not checked"))
     assert response["allowed"] is True
     assert response["warnings"] == ["not checked. Freehold decides later: see the condition Ready"]
 
 
 def test_undecided_is_denied_in_strict_mode() -> None:
-    response = response_for(undecided(Cause.NO_ANSWER, "not checked"), strict=True)
+    response = response_for(undecided(Cause.API_SERVER_UNAVAILABLE, "not checked"), strict=True)
     assert response["allowed"] is False
     assert response["status"]["message"].startswith("not checked. This installation denies what can't be checked")
 

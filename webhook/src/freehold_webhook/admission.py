@@ -121,9 +121,9 @@ class AdmissionValidator:
             result = _not_checked(Cause.UNREADABLE_SPEC, requester, reason)
         except TimeoutError:
             reason = f"the API server didn't answer within {self._timeout:g} s"
-            result = _not_checked(Cause.NO_ANSWER, requester, reason)
+            result = _not_checked(Cause.API_SERVER_UNAVAILABLE, requester, reason)
         except ApiError as error:
-            result = _not_checked(Cause.NO_ANSWER, requester, str(error))
+            result = _not_checked(Cause.API_SERVER_UNAVAILABLE, requester, str(error))
         except Exception as error:
             # Log our own bugs, but do not let them block every user.
             _log.exception("a request could not be decided")

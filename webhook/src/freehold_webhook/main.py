@@ -64,7 +64,7 @@ def run(
     sql_statement_denied: SqlStatementDenied = "",
     disabled_kinds: DisabledKinds = "",
     strict: Annotated[bool, typer.Option("--strict", help="Deny what can't be checked.")] = False,
-    budget: Annotated[
+    timeout: Annotated[
         float, typer.Option(help="Seconds for a decision; less than timeoutSeconds of the configuration.")
     ] = DECISION_TIMEOUT_SECONDS,
     drain: Annotated[float, typer.Option(help="Seconds of service after SIGTERM.")] = 5.0,
@@ -96,7 +96,7 @@ def run(
                 statements=ScriptPolicy.parse(sql_statement_words, sql_statement_denied, enabled=True),
                 disabled=registry.parse_disabled_kinds(disabled_kinds),
                 strict=strict,
-                budget=budget,
+                timeout=timeout,
                 drain=drain,
             )
         )
@@ -116,7 +116,7 @@ async def serve(
     statements: ScriptPolicy,
     disabled: frozenset[str],
     strict: bool,
-    budget: float,
+    timeout: float,
     drain: float,
 ) -> None:
     """Serve until SIGTERM or SIGINT. The arguments correspond to the options of `run`."""
@@ -132,7 +132,7 @@ async def serve(
             conflict_detail=conflict_detail,
             statement_policy=statements,
             disabled_kinds=disabled,
-            timeout=budget,
+            timeout=timeout,
         )
         server = AdmissionServer(admission, strict=strict)
         tasks = [background.create_task(parents.run())]

@@ -32,7 +32,7 @@ _UNCLAIMED_RESOURCES = Gauge(
     registry=REGISTRY,
 )
 _ORPHANED_CLAIMS = Gauge(
-    "freehold_claims_without_holder",
+    "freehold_orphaned_claims",
     "Claims that stay without their resource, since they tell whose an object is, by kind.",
     ["kind"],
     registry=REGISTRY,

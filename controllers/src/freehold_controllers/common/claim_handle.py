@@ -58,16 +58,16 @@ class ClaimHandle:
             window: Time from `now` during which the statement may still take effect.
             value_hash: For a binding, the `desired_value_hash` of the value being set.
         """
-        previous = self.spec.mark
-        attempt, since = (previous.attempt, previous.since) if previous else (0, None)
-        pending_hashes = previous.holds if previous and since else None
+        previous = self.spec.create_attempt
+        attempt, since = (previous.attempt, previous.pending_since) if previous else (0, None)
+        pending_hashes = previous.value_hashes if previous and since else None
         await self._write(
-            mark=CreateAttempt(
+            create_attempt=CreateAttempt(
                 attempt=attempt + 1,
-                since=since or now,
-                until=now + window,
+                pending_since=since or now,
+                deadline=now + window,
                 outcome="sent",
-                holds=_add_hash(pending_hashes, value_hash),
+                value_hashes=_add_hash(pending_hashes, value_hash),
             )
         )
 
@@ -77,9 +77,9 @@ class ClaimHandle:
         Args:
             previous: The create attempt that was recorded before `begin_attempt`.
         """
-        attempt = self.spec.mark.attempt if self.spec.mark else 1
+        attempt = self.spec.create_attempt.attempt if self.spec.create_attempt else 1
         restored = previous or CreateAttempt(attempt=0, outcome="refused")
-        await self._write(mark=restored.model_copy(update={"attempt": attempt, "outcome": "refused"}))
+        await self._write(create_attempt=restored.model_copy(update={"attempt": attempt, "outcome": "refused"}))
 
     async def record_ownership(
         self,
@@ -102,20 +102,20 @@ class ClaimHandle:
             force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
             value_hash: For a binding, the hash of its value.
         """
-        attempt = self.spec.mark.attempt if self.spec.mark else 1
-        previous_force_new = self.spec.evidence.force_new if self.spec.evidence else None
+        attempt = self.spec.create_attempt.attempt if self.spec.create_attempt else 1
+        previous_force_new = self.spec.ownership.force_new if self.spec.ownership else None
         # Keep the used force-new value on adoption. Otherwise the same annotation would drop the adopted object.
         used_force_new = force_new if origin == "created" else previous_force_new
         proof = OwnershipProof(
-            how=origin,
+            origin=origin,
             created_on=created_on,
             role=role,
             time=now,
             provider=provider,
             force_new=used_force_new,
-            holds=_add_hash(None, value_hash),
+            value_hashes=_add_hash(None, value_hash),
         )
-        await self._write(evidence=proof, mark=CreateAttempt(attempt=attempt, outcome="done"), intent=None)
+        await self._write(ownership=proof, create_attempt=CreateAttempt(attempt=attempt, outcome="done"), intent=None)
 
     async def record_instance(
         self, origin: Literal["created", "adopted"], uid: str, manager: str, created_on: datetime | None = None
@@ -126,22 +126,22 @@ class ClaimHandle:
             created_on: Defaults to the current time, because PostgreSQL has no creation time.
         """
         now = self._store.now()
-        proof = OwnershipProof(how=origin, created_on=created_on or now, role=manager, time=now, uid=uid)
-        await self.update(evidence=proof, mark=None, intent=None)
+        proof = OwnershipProof(origin=origin, created_on=created_on or now, role=manager, time=now, uid=uid)
+        await self.update(ownership=proof, create_attempt=None, intent=None)
 
     async def begin_rebind(self, current_hash: str | None, new_hash: str | None) -> None:
         """Record that both the current and the new value of a binding are ours, before the value is replaced."""
-        proof = self.spec.evidence
-        if proof and new_hash and new_hash not in (proof.holds or ()):
+        proof = self.spec.ownership
+        if proof and new_hash and new_hash not in (proof.value_hashes or ()):
             await self._write(
-                evidence=proof.model_copy(update={"holds": _add_hash(_add_hash(None, current_hash), new_hash)})
+                ownership=proof.model_copy(update={"value_hashes": _add_hash(_add_hash(None, current_hash), new_hash)})
             )
 
     async def finish_rebind(self, current_hash: str | None) -> None:
         """Record that only the current value of a binding is ours, after a rebind has succeeded or failed."""
-        proof = self.spec.evidence
-        if proof and proof.holds and current_hash in proof.holds and len(proof.holds) > 1:
-            await self._write(evidence=proof.model_copy(update={"holds": [current_hash]}))
+        proof = self.spec.ownership
+        if proof and proof.value_hashes and current_hash in proof.value_hashes and len(proof.value_hashes) > 1:
+            await self._write(ownership=proof.model_copy(update={"value_hashes": [current_hash]}))
 
     async def record_intent(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
         """Record the intent to drop the object before the DROP is sent.
@@ -181,11 +181,11 @@ class ClaimHandle:
 
     async def record_run(self, proof: OwnershipProof) -> None:
         """Record that all statements of a script have run, or that their existing effect was adopted."""
-        await self._write(evidence=proof, progress=None)
+        await self._write(ownership=proof, progress=None)
 
     async def reset(self) -> None:
         """Record that the script was reverted, so that it runs again from the first statement."""
-        await self._write(evidence=None, intent=None, progress=ScriptProgress(purpose="execute"))
+        await self._write(ownership=None, intent=None, progress=ScriptProgress(purpose="execute"))
 
     async def transfer(self, new_holder: Holder) -> None:
         """Transfer the claim, including its proof of ownership, to another resource."""

@@ -167,7 +167,7 @@ class ChildClient:
         check, operation = strategy.check(live), OperationResult.UNCHANGED
         if check.ownership is Ownership.FOREIGN:
             # Foreign Secrets and ConfigMaps are not watched, so their deletion triggers no event.
-            raise ReconcileError("OwnedByOther", check.message, retryable=True)
+            raise ReconcileError("OwnershipConflict", check.message, retryable=True)
         if live.deleting:
             raise ReconcileError(
                 "Terminating", f"{resource_type.kind} {live.name} is being deleted; it is made anew when it is gone"

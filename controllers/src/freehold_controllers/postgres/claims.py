@@ -34,7 +34,7 @@ async def acquire_claim(
     deps.tracker.track(requester, outcome.claim.spec.holder.resource_key)
     if isinstance(outcome, TransferPending):
         raise ReconcileError(
-            "AwaitingHandOver", conflicts.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
+            "TransferPending", conflicts.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
         )
     format_message = (
         conflicts.holder_unknown_message if isinstance(outcome, HolderUnknown) else conflicts.conflict_message

@@ -128,7 +128,7 @@ class _RequestObserver:
             self._on_list(resource_type, namespace, keys)
 
 
-_RESTARTS = Counter("freehold_watching_restarts", "How often kopf has ended and was started anew.", registry=REGISTRY)
+_RESTARTS = Counter("freehold_watch_restarts", "How often kopf has ended and was started anew.", registry=REGISTRY)
 
 _ERROR_RETRY_SECONDS = 5.0
 """Delay before retrying a request that the API server rejected."""

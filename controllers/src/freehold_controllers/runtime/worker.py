@@ -21,7 +21,7 @@ from freehold.telemetry import logs, tracing
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.settings import ManagerSettings
-from freehold_controllers.runtime.sharding.partitions import NotActive, OwnedShards
+from freehold_controllers.runtime.sharding.owned_shards import NotActive, OwnedShards
 from freehold_controllers.runtime.watches import ReconcileRequest, change_priority, initial_priority
 from freehold_controllers.runtime.workqueue import QueueClosed, WorkItem, WorkQueue
 
@@ -33,7 +33,7 @@ _DELAYED_RETRY_FAILURES = 6
 
 _RECONCILES = Counter(
     "freehold_reconciles",
-    "Reconciles by kind and result (done, hold, forget, failed).",
+    "Reconciles by kind and result (success, paused, deleted, error).",
     ["kind", "result"],
     registry=REGISTRY,
 )
@@ -102,7 +102,7 @@ class _Failed:
 
 ReconcileOutcome = Result | PauseGroup | Forget
 
-_RESULT_LABELS = {Result: "done", PauseGroup: "hold", Forget: "forget", _Failed: "failed"}
+_RESULT_LABELS = {Result: "success", PauseGroup: "paused", Forget: "deleted", _Failed: "error"}
 
 Reconcile = Callable[[Key, float], Awaitable[ReconcileOutcome]]
 """Reconciles one key, using no observation older than the given monotonic time (`WorkItem.not_before`). An exception

@@ -66,10 +66,14 @@ class ParkedKeys:
         return keys
 
 
-_READY = Gauge("freehold_queue_ready", "Keys that wait for a worker.", ["priority"], registry=REGISTRY)
-_AGE = Gauge("freehold_queue_age_seconds", "How long the oldest ready key has waited for a worker.", registry=REGISTRY)
+_READY = Gauge("freehold_workqueue_depth", "Keys that wait for a worker.", ["priority"], registry=REGISTRY)
+_AGE = Gauge(
+    "freehold_workqueue_oldest_item_age_seconds",
+    "How long the oldest ready key has waited for a worker.",
+    registry=REGISTRY,
+)
 _WAIT = Histogram(
-    "freehold_queue_wait_seconds",
+    "freehold_workqueue_queue_duration_seconds",
     "Time from ready to a worker.",
     ["priority"],
     buckets=(0.01, 0.1, 0.5, 1, 5, 10, 30, 60, 300),

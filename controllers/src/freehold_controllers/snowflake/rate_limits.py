@@ -62,7 +62,7 @@ def _account_key(config: Object | None) -> str | None:
 def _parse_rate_limit(config: Object) -> RateLimitSettings | None:
     """Return a ProviderConfig's rate limits, or None if they are invalid. Such a ProviderConfig is never used."""
     try:
-        return RateLimitSettings.model_validate(config.spec.get("budget") or {})
+        return RateLimitSettings.model_validate(config.spec.get("rateLimit") or {})
     except ValidationError:
         return None
 

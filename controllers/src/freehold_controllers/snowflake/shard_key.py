@@ -17,7 +17,7 @@ from freehold.kube.sharding import shard_for
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.property import Change, spec_fields
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.worker import default_shard
 
 _CONTAINER_FIELDS = "(database|schema)(Name|Ref)"
@@ -63,5 +63,5 @@ def check_shard(resource: Object) -> None:
         NotActive: The resource was recreated in another shard, and the cache does not show that yet.
     """
     token = context.current_fencing_token()
-    if token is not None and shard_key(resource) != token.partition:
-        raise NotActive(f"{resource.key} was deleted and applied anew, and lies in another partition now")
+    if token is not None and shard_key(resource) != token.shard:
+        raise NotActive(f"{resource.key} was deleted and applied anew, and lies in another shard now")

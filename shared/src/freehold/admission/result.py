@@ -33,7 +33,7 @@ class Cause(StrEnum):
     WORKLOAD_IDENTITY = "WorkloadIdentityNotAllowed"
     DEPENDENCY = "DependencyNotReady"
     UNREADABLE_SPEC = "UnreadableSpec"
-    NO_ANSWER = "NoAnswer"
+    API_SERVER_UNAVAILABLE = "APIServerUnavailable"
     FAULT = "InternalError"
 
 

@@ -26,7 +26,7 @@ class Reason(StrEnum):
     """The object was dropped."""
     RELEASED = "Released"
     """The object was left in Snowflake and no longer has an owner."""
-    HANDED_OVER = "HandedOver"
+    CLAIM_TRANSFERRED = "ClaimTransferred"
     """The object now belongs to another resource. No statement was sent."""
     DRIFT_DETECTED = "DriftDetected"
     """The object was changed outside Freehold, and the change may not or cannot be reverted. Remedy: Revert it by hand,
@@ -50,18 +50,18 @@ class Reason(StrEnum):
     IN_USE = "InUse"
     """Resources still use a ProviderConfig that is being deleted. Remedy: Delete them, or point them to another
     ProviderConfig."""
-    SCHEMAS_NOT_COVERED = "SchemasNotCovered"
+    FUTURE_GRANT_OVERRIDDEN = "FutureGrantOverridden"
     """Some schemas have their own future grants on this object type, which override the database's. Remedy: Add the
     same future grant to the schemas named in the message."""
-    STILL_NAMED = "StillNamed"
+    DANGLING_REFERENCE = "DanglingReference"
     """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set
     another sequence on those columns.
     """
-    OWNERS_DISAGREE = "OwnersDisagree"
+    OWNER_MISMATCH = "OwnerMismatch"
     """A GrantOwnership transfers an object to a role other than the `useRole` of the resource that manages it. Remedy:
     Use the same role in both, or grant the new owner to that role.
     """
-    NOT_HELD = "NotHeld"
+    SECRET_NOT_PROTECTED = "SecretNotProtected"
     """The ProviderConfig's Secret is not protected from deletion. Remedy: Create the RoleBinding given in the
     message."""
 
@@ -72,7 +72,7 @@ class Reason(StrEnum):
     """Another resource owns the object. Remedy: Choose another name, or have the owner transfer it. `freehold whoowns`
     finds the owner.
     """
-    AWAITING_HAND_OVER = "AwaitingHandOver"
+    TRANSFER_PENDING = "TransferPending"
     """The current owner will transfer the object to this resource. Remedy: Delete the current owner. The object is not
     dropped.
     """
@@ -80,14 +80,14 @@ class Reason(StrEnum):
     """The object exists, and Freehold did not create it. Remedy: Choose another name, or set
     `managementPolicies.adoptionPolicy: adopt`. If you drop the object instead, `freehold.dev/reconcile-now` retries at
     once."""
-    OWNED_BY_OTHER = "OwnedByOther"
+    OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
     """The new object belongs to another role, usually because of a future OWNERSHIP grant. Remedy: Grant its ownership
     back to Freehold's role."""
     REPLACED = "Replaced"
     """The object was dropped and created again outside Freehold. Remedy: Set `managementPolicies.adoptionPolicy: adopt`
     to manage the new one."""
-    VANISHED = "Vanished"
-    """The object no longer exists. Remedy: UNDROP it, or set `vanishedPolicy: Recreate` to get a new, empty one."""
+    EXTERNAL_OBJECT_MISSING = "ExternalObjectMissing"
+    """The object no longer exists. Remedy: UNDROP it, or set `managementPolicies.missingPolicy: Recreate` to get a new, empty one."""
     NOT_VISIBLE = "NotVisible"
     """The role cannot see or read the object, and cannot prove that it is gone. Remedy: Run the GRANT given in the
     message. To finish a deletion without it, set `freehold.dev/abandon-on-delete`."""
@@ -176,7 +176,15 @@ RETRYABLE = frozenset(
 watch event, so they are retried rarely.
 """
 
-_MISSING = frozenset({Reason.VANISHED, Reason.NOT_VISIBLE, Reason.REPLACED, Reason.OWNED_BY_OTHER, Reason.OBSERVE_ONLY})
+_MISSING = frozenset(
+    {
+        Reason.EXTERNAL_OBJECT_MISSING,
+        Reason.NOT_VISIBLE,
+        Reason.REPLACED,
+        Reason.OWNED_BY_ANOTHER_ROLE,
+        Reason.OBSERVE_ONLY,
+    }
+)
 
 OBJECT_LOST = _MISSING | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
 """Reasons that mean the object is missing or has another owner. They also affect resources that refer to it."""
@@ -184,7 +192,7 @@ OBJECT_LOST = _MISSING | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECT
 POLLED = _MISSING | {Reason.READ_ONLY, Reason.UNUSABLE}
 """Reasons based on state in Snowflake. No watch event reports when they end."""
 
-WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.AWAITING_HAND_OVER})
+WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.TRANSFER_PENDING})
 """Reasons for which no progress is expected, because a user chose so or must act next. They are not failures."""
 
 

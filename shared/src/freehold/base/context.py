@@ -18,11 +18,11 @@ class FencingToken:
     """One replica's uninterrupted ownership of a shard.
 
     Attributes:
-        partition: Shard number.
+        shard: Shard number.
         epoch: Epoch at which the replica took the shard. See `ShardOwner`.
     """
 
-    partition: int
+    shard: int
     epoch: int
 
 

@@ -1,4 +1,4 @@
-"""Format strings, request bodies and timestamps for the Kubernetes API."""
+"""Format messages, request bodies and timestamps."""
 
 from __future__ import annotations
 
@@ -39,3 +39,8 @@ def serialize_body(body: object, content_type: str) -> bytes:
 def micro_time(moment: datetime) -> str:
     """Format a time as a MicroTime for Leases and Events: RFC 3339 in UTC with microseconds."""
     return moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+
+
+def pluralize(count: int, noun: str, plural: str = "") -> str:
+    """Return a count with its noun, such as "1 resource" or "2 resources". `plural` defaults to the noun plus "s"."""
+    return f"{count:,} {noun if count == 1 else plural or noun + 's'}"

@@ -92,7 +92,7 @@ class Holder(Model):
 class OwnershipProof(Model):
     """Proof of ownership. Without it, the object is never altered or dropped."""
 
-    how: Literal["created", "adopted"]
+    origin: Literal["created", "adopted"]
     """Whether Freehold created the object or adopted an existing one."""
     created_on: datetime
     """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name."""
@@ -112,7 +112,7 @@ class OwnershipProof(Model):
     """Value of the resource's freehold.dev/force-new annotation when the object was created. Marks that request as
     completed.
     """
-    holds: list[str] | None = None
+    value_hashes: list[str] | None = None
     """Hashes of the values that Freehold set in a binding, where a later value replaces an earlier one. They
     distinguish Freehold's values from external changes if Snowflake does not report when the binding was set.
     """
@@ -127,22 +127,22 @@ class CreateAttempt(Model):
 
     attempt: int
     """Number of the latest attempt, starting at 1."""
-    since: datetime | None = None
+    pending_since: datetime | None = None
     """Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all outcomes are known."""
-    until: datetime | None = None
+    deadline: datetime | None = None
     """Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's clock. An object
     created later was not created by them.
     """
     outcome: Literal["sent", "refused", "done"]
     """Outcome of the latest attempt. `sent` means that it is unknown."""
-    holds: list[str] | None = None
+    value_hashes: list[str] | None = None
     """Hashes of the values that attempts with an unknown outcome may have set in a binding."""
 
 
 class Intent(Model):
     """A destructive statement that is about to be sent."""
 
-    statement: Literal["DROP", "REVOKE", "RECREATE"]
+    statement: Literal["DROP", "RECREATE"]
     """Type of the statement. RECREATE is a DROP followed by a CREATE."""
     created_on: datetime
     """The created_on time of the object that the statement targets."""
@@ -153,13 +153,13 @@ class ScriptProgress(Model):
 
     purpose: Literal["execute", "update", "revert"]
     """Spec field that contains the script."""
-    done: tuple[str, ...] = ()
+    completed: tuple[str, ...] = ()
     """Hashes of the completed statements."""
-    sent: str | None = None
+    in_flight: str | None = None
     """Hash of the statement that was sent and has an unknown outcome. Unset if there is none."""
     since: datetime | None = None
     """Time at which that statement was sent, on the API server's clock."""
-    telling: bool = False
+    verifiable: bool = False
     """True if the statement's effect was observed to be absent just before it was sent, so that another observation can
     determine the outcome.
     """
@@ -185,15 +185,15 @@ class ClaimSpec(Model):
     """The claimed object."""
     holder: Holder
     """The resource that owns the object."""
-    evidence: OwnershipProof | None = None
+    ownership: OwnershipProof | None = None
     """Proof of ownership. Unset until the object is created or adopted."""
-    mark: CreateAttempt | None = None
+    create_attempt: CreateAttempt | None = None
     """The latest attempt to create the object."""
     intent: Intent | None = None
     """A destructive statement that is in progress."""
     progress: ScriptProgress | None = None
     """Progress of statements that are run one at a time. Unset once all have completed."""
-    listing: Retention | None = None
+    retention: Retention | None = None
     """Retention settings for a PostgreSQL database, used once its holder no longer lists it."""
     suspended: tuple[str, ...] | None = None
     """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
@@ -203,15 +203,15 @@ class ClaimSpec(Model):
     @property
     def in_flight(self) -> bool:
         """True if a statement is in flight or has an unknown outcome."""
-        unknown = self.mark is not None and self.mark.since is not None
+        unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
         return self.intent is not None or self.progress is not None or unknown
 
     @property
     def settled(self) -> bool:
         """True if the holder owns the object and no reconcile has left unfinished work."""
-        if self.evidence is None or self.in_flight or self.suspended:
+        if self.ownership is None or self.in_flight or self.suspended:
             return False
-        return len(self.evidence.holds or ()) <= 1
+        return len(self.ownership.value_hashes or ()) <= 1
 
     @property
     def may_own_object(self) -> bool:
@@ -219,7 +219,7 @@ class ClaimSpec(Model):
 
         Such a claim is never garbage-collected or released as a side effect.
         """
-        return self.evidence is not None or self.in_flight
+        return self.ownership is not None or self.in_flight
 
 
 CLAIM = Resource(
@@ -232,7 +232,7 @@ CLAIM = Resource(
         PrinterColumn("OWNER", r".metadata.annotations['freehold\.dev/owner']"),
         PrinterColumn("ACCOUNT", ".spec.identity.account.name"),
         PrinterColumn("FQN", ".spec.identity.fqn"),
-        PrinterColumn("EVIDENCE", ".spec.evidence.how"),
+        PrinterColumn("ORIGIN", ".spec.ownership.origin"),
         AGE,
     ),
     rules=(

@@ -41,7 +41,7 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_r
         return Liveness.UNKNOWN
     if not holder_exists:
         return Liveness.FREE
-    if claim.spec.evidence is not None or still_resolves:
+    if claim.spec.ownership is not None or still_resolves:
         # A holder with proof still owns the object, even while it reports IdentityChanged or has a REVOKE pending.
         return Liveness.LIVE
     return Liveness.UNKNOWN if still_resolves is None else Liveness.FREE
@@ -56,7 +56,7 @@ def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
     taken = transfer_claim(claim, requester, now)
     if claim.spec.holder.is_same(requester):
         return taken
-    return taken.model_copy(update={"evidence": None, "mark": None, "intent": None, "progress": None})
+    return taken.model_copy(update={"ownership": None, "create_attempt": None, "intent": None, "progress": None})
 
 
 def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:

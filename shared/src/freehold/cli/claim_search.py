@@ -78,7 +78,7 @@ def print_claims(entries: Sequence[ClaimEntry], now: datetime, output: console.O
         console.print_json([entry.to_json() for entry in entries])
     elif entries:
         has_liveness = entries[0].liveness is not None
-        headings = ("KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "EVIDENCE", "AGE")
+        headings = ("KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "ORIGIN", "AGE")
         console.print_table(
             (*headings, "LIVENESS") if has_liveness else headings, [_table_row(entry, now) for entry in entries]
         )
@@ -92,7 +92,7 @@ def _table_row(entry: ClaimEntry, now: datetime) -> tuple[str, ...]:
         spec.identity.account.name,
         spec.identity.namespace_class,
         spec.identity.fqn,
-        spec.evidence.how if spec.evidence else "",
+        spec.ownership.origin if spec.ownership else "",
         _format_age(now - created) if created else "",
         *((entry.liveness.value,) if entry.liveness else ()),
     )

@@ -47,7 +47,7 @@ _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 
 
 class OriginFilter(StrEnum):
-    """Values of --evidence: how the holder came to own the object."""
+    """Values of --origin: how the holder came to own the object."""
 
     CREATED = "created"
     ADOPTED = "adopted"
@@ -64,7 +64,7 @@ def list_(
     kind: Annotated[str | None, typer.Option(help="Only of holders of this kind; short names do.")] = None,
     namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Only of holders in it.")] = None,
     account: AccountOption = None,
-    evidence: Annotated[
+    origin: Annotated[
         OriginFilter | None, typer.Option(help="Only with this proof of ownership, or with none.")
     ] = None,
     liveness: Annotated[
@@ -78,12 +78,12 @@ def list_(
     holder_kind = parse_kind(kind).name if kind else None
 
     def matches(spec: ClaimSpec) -> bool:
-        origin = spec.evidence.how if spec.evidence else OriginFilter.NONE
+        actual_origin = spec.ownership.origin if spec.ownership else OriginFilter.NONE
         return (
             holder_kind in (None, spec.holder.kind)
             and namespace in (None, spec.holder.namespace)
             and is_in_account(spec.identity, account)
-            and evidence in (None, origin)
+            and origin in (None, actual_origin)
         )
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
@@ -240,7 +240,7 @@ def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     """Return the details of a claim as (label, value) pairs."""
     spec = entry.claim.spec
-    identity, evidence, attempt = spec.identity, spec.evidence, spec.mark
+    identity, proof, attempt = spec.identity, spec.ownership, spec.create_attempt
     details = [
         ("claim", entry.claim.name),
         ("object", identity.fqn),
@@ -249,12 +249,12 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
         ("holder", str(spec.holder)),
         ("held since", str(entry.claim.held_since)),
         ("liveness", entry.liveness.value if entry.liveness else ""),
-        ("evidence", f"{evidence.how} at {evidence.time} by role {evidence.role}" if evidence else "none"),
+        ("ownership", f"{proof.origin} at {proof.time} by role {proof.role}" if proof else "none"),
     ]
-    if evidence:
-        details.append(("created on", str(evidence.created_on)))
+    if proof:
+        details.append(("created on", str(proof.created_on)))
     if attempt:
-        unknown = f", outcome unknown since {attempt.since}" if attempt.since else ""
+        unknown = f", outcome unknown since {attempt.pending_since}" if attempt.pending_since else ""
         details.append(("attempts", f"{attempt.attempt}, the last one {attempt.outcome}{unknown}"))
     if spec.intent:
         details.append(("intent", f"{spec.intent.statement} of the object created on {spec.intent.created_on}"))
@@ -281,7 +281,7 @@ def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
         yield f"{spec.holder} loses the object, and has to adopt it to have it back"
-    if spec.evidence:
+    if spec.ownership:
         yield "the proof of ownership goes: the object stays in Snowflake, and whoever applies it next has to adopt it"
     if spec.in_flight:
         yield "a statement about the object is under way, or its outcome isn't known: look at the object yourself"

@@ -132,7 +132,7 @@ def test_external_drop_is_confirmed_from_history(tenant: Tenant, name: str) -> N
     tenant.wait_ready("schema", "s")
     tenant.emulator.sql(f'DROP DATABASE "{name}"')
     # BERT's role cannot see all objects, so absence from SHOW is no proof.
-    tenant.wait_for_reason("database", "db", "Vanished")
+    tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
     before = tenant.emulator.sequence
     tenant.delete("database", "db")
     tenant.delete("schema", "s")

@@ -79,7 +79,9 @@ def test_invalid_table_name_is_reported_without_create_attempt(
         tenant.wait_for_reason("warehouse", "wh", "ValidationFailed")
     finally:
         create_attempts = [
-            each["spec"].get("mark") for each in tenant.items("claim") if name in each["spec"]["identity"]["fqn"]
+            each["spec"].get("createAttempt")
+            for each in tenant.items("claim")
+            if name in each["spec"]["identity"]["fqn"]
         ]
         tenant.delete("warehouse", "wh")
     assert create_attempts == [None]
@@ -91,7 +93,7 @@ def test_missing_object_that_reappears_becomes_ready(tenant: Tenant, name: str) 
     tenant.apply("Database", "db", spec={"name": name})
     tenant.wait_ready("database", "db")
     tenant.emulator.sql(f'ALTER DATABASE "{name}" RENAME TO "{name}_AWAY"')
-    tenant.wait_for_reason("database", "db", "Vanished")
+    tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
     tenant.emulator.sql(f'ALTER DATABASE "{name}_AWAY" RENAME TO "{name}"')
     tenant.wait_ready("database", "db")
 

@@ -31,7 +31,7 @@ def shell(tenant: Tenant, folder: Path, script: str) -> str:
 
 def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, name: str, tmp_path: Path) -> None:
     emulator, since, printed = empty_tenant.emulator, empty_tenant.emulator.sequence, ""
-    local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "budget": HIGH_RATE_LIMIT}
+    local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "rateLimit": HIGH_RATE_LIMIT}
     substitutions = {
         "FREEHOLD": name,
         "kubectl create namespace data": "",

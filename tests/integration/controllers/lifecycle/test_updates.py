@@ -24,7 +24,7 @@ def test_force_new_recreates_object(tenant: Tenant, name: str) -> None:
     sent = [each.text for each in tenant.emulator.statements(f'(DROP|CREATE) .*"{name}"', since=before)]
     assert sent == [f'DROP DATABASE "{name}"', f"CREATE TRANSIENT DATABASE \"{name}\" COMMENT = 'ours'"]
     (claim,) = tenant.claims(name)
-    assert claim["evidence"]["forceNew"] == force_new_hash
+    assert claim["ownership"]["forceNew"] == force_new_hash
     assert "intent" not in claim
 
 

@@ -25,14 +25,14 @@ def test_controller_killed_before_recording_ownership_recovers_object(
     outcomes = [each.outcome for each in tenant.emulator.statements(created)]
     assert outcomes[0] == "ok"
     assert set(outcomes[1:]) <= {"002002"}
-    assert ownership_proof(tenant, name)["how"] == "created"
+    assert ownership_proof(tenant, name)["origin"] == "created"
 
 
 def test_lost_create_response_is_recovered_without_restart(tenant: Tenant, name: str) -> None:
     tenant.emulator.fault(f'^CREATE WAREHOUSE "{name}"', "drop-after", times=1)
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.wait_ready("warehouse", "wh")
-    assert ownership_proof(tenant, name)["how"] == "created"
+    assert ownership_proof(tenant, name)["origin"] == "created"
 
 
 def test_foreign_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
@@ -63,7 +63,7 @@ def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> No
     policies = {"adoptionPolicy": "adopt"}
     tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "ours", "managementPolicies": policies})
     tenant.wait_ready("warehouse", "wh")
-    assert ownership_proof(tenant, name)["how"] == "adopted"
+    assert ownership_proof(tenant, name)["origin"] == "adopted"
     (row,) = [each for each in tenant.emulator.sql("SHOW WAREHOUSES") if each["name"] == name]
     assert row["comment"] == "ours"
 
@@ -85,9 +85,9 @@ def test_missing_database_is_recreated_only_with_recreate_policy(tenant: Tenant,
     tenant.apply("Database", "db", spec={"name": name})
     tenant.wait_ready("database", "db")
     tenant.emulator.sql(f'DROP DATABASE "{name}"')
-    (message,) = tenant.wait_for_reason("database", "db", "Vanished")
+    (message,) = tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
     assert "UNDROP" in message
-    tenant.apply("Database", "db", spec={"name": name, "vanishedPolicy": "Recreate"})
+    tenant.apply("Database", "db", spec={"name": name, "managementPolicies": {"missingPolicy": "Recreate"}})
     tenant.wait_ready("database", "db")
     assert tenant.emulator.exists("DATABASE", name)
 
@@ -162,5 +162,5 @@ def test_identity_change_stops_reconciliation(tenant: Tenant, name: str) -> None
 def ownership_proof(tenant: Tenant, name: str) -> dict[str, str]:
     """Return the proof of ownership in an object's claim."""
     (claim,) = tenant.claims(name)
-    proof: dict[str, str] = claim["evidence"]
+    proof: dict[str, str] = claim["ownership"]
     return proof

@@ -42,7 +42,7 @@ def deployment(
     started = WebhookDeployment(control_plane, "freehold", LocalCA(), tmp_path_factory.mktemp("certificates"))
     started.prepare()
     try:
-        replica = started.start_replica("--budget=25", f"--allowed-hosts={emulator.host}:{emulator.port}")
+        replica = started.start_replica("--timeout=25", f"--allowed-hosts={emulator.host}:{emulator.port}")
         started.register(replica.url)
         wait_until(lambda: asyncio.run(replica.ready()), START_SECONDS, "the webhook to be ready")
         yield started
@@ -74,7 +74,7 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
     old.annotate("database", resource, hand_over_to=f"{new.namespace}/{resource}")
     if first == "create":
         new.apply("Database", resource, spec={"name": name, "comment": "ours"})
-        (message,) = new.wait_for_reason("database", resource, "AwaitingHandOver")
+        (message,) = new.wait_for_reason("database", resource, "TransferPending")
         assert "a Database in another namespace" in message
         old.delete("database", resource)
     else:
@@ -85,7 +85,7 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
     old.wait_deleted("database", resource)
     new.wait_ready("database", resource)
     (after,) = new.claims(name)
-    assert after["evidence"] == before["evidence"]
+    assert after["ownership"] == before["ownership"]
     assert after["holder"]["namespace"] == new.namespace
     sent = {each.text.split()[0] for each in new.emulator.statements(f'"{name}"', since=since)}
     assert not sent & {"CREATE", "ALTER", "DROP"}
@@ -171,7 +171,7 @@ def test_concurrent_creates_of_one_resource_create_one_object(tenants: TenantPai
         assert futures[accepted].result() == ""
         assert f'"{resource}" already exists' in futures[denied].result()
         tenant.wait_ready("warehouse", resource)
-        assert [each["evidence"]["how"] for each in tenant.claims(object_names[accepted])] == ["created"]
+        assert [each["ownership"]["origin"] for each in tenant.claims(object_names[accepted])] == ["created"]
         assert not tenant.emulator.statements(f'CREATE .*"{object_names[denied]}"')
 
 
@@ -190,7 +190,7 @@ def test_claim_of_resource_denied_by_quota_is_garbage_collected(tenants: TenantP
         tenant.delete("resourcequota", "none")
     # The webhook created the claim before the quota was checked.
     (claim,) = tenant.claims(name)
-    assert "evidence" not in claim
+    assert "ownership" not in claim
     assert "is owned by" in try_create(other, resource, name)
     expire_grace_period(tenant, name)
     wait_until(lambda: not tenant.claims(name), DEADLINE, "the claim to be removed")
@@ -240,8 +240,8 @@ def test_restored_resource_owns_object_if_claim_was_restored(
         tenant.apply("Database", resource, spec=spec)
     tenant.wait_ready("database", resource)
     (after,) = tenant.claims(name)
-    assert after["evidence"]["createdOn"] == claim["spec"]["evidence"]["createdOn"]
-    assert after["evidence"]["how"] == ("created" if with_claims else "adopted")
+    assert after["ownership"]["createdOn"] == claim["spec"]["ownership"]["createdOn"]
+    assert after["ownership"]["origin"] == ("created" if with_claims else "adopted")
     assert not tenant.emulator.statements(f'(ALTER|DROP) .*"{name}"', since=since)
     assert bool(tenant.emulator.statements(f'CREATE .*"{name}"', since=since)) is not with_claims
 

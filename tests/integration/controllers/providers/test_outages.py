@@ -18,7 +18,7 @@ OBSERVE_ONLY = {"managementPolicies": {"observeOnly": True}}
 def queue_depth(controller: ControllerProcess) -> float:
     """Return the number of keys waiting for a worker."""
     families = text_string_to_metric_families(controller.metrics())
-    return sum(sample.value for each in families if each.name == "freehold_queue_ready" for sample in each.samples)
+    return sum(sample.value for each in families if each.name == "freehold_workqueue_depth" for sample in each.samples)
 
 
 def test_nineteen_hanging_providers_do_not_block_others(

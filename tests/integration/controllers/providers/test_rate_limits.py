@@ -26,7 +26,7 @@ def statement_times(tenant: Tenant, since: int) -> list[float]:
 def test_rate_limit_is_enforced_until_it_is_raised(empty_tenant: Tenant, name: str) -> None:
     low_limit = {"perAccount": {"rate": 2, "burst": 1}}
     account = f"FREEHOLD-{OUTAGE_ACCOUNT}"
-    empty_tenant.setup_provider("SAM", PASSWORD, account=account, budget=low_limit)
+    empty_tenant.setup_provider("SAM", PASSWORD, account=account, rateLimit=low_limit)
     empty_tenant.wait_ready("providerconfig", "default")
     before = empty_tenant.emulator.sequence
     for number, each in enumerate(NAMES):
@@ -41,7 +41,7 @@ def test_rate_limit_is_enforced_until_it_is_raised(empty_tenant: Tenant, name: s
     # The burst allows one extra statement, and the journal records arrival times.
     assert len(sent) <= 2 * (sent[-1] - sent[0]) + 2.5
 
-    empty_tenant.apply_provider("SAM", account=account, budget=HIGH_RATE_LIMIT)
+    empty_tenant.apply_provider("SAM", account=account, rateLimit=HIGH_RATE_LIMIT)
     empty_tenant.wait_ready("warehouse", *NAMES)
 
 

@@ -114,7 +114,7 @@ def test_foreign_cluster_is_not_modified_until_adopted(tenant: ClusterTenant) ->
     tenant.apply(CNPG_CLUSTERS, "orders", spec=spec)
     before = tenant.wait_for(CNPG_CLUSTERS, "orders")
     tenant.apply_cluster("orders")
-    assert "set spec.adoptionPolicy to adopt" in tenant.wait_for_reason("orders", "Converged", "OwnedByOther")
+    assert "set spec.adoptionPolicy to adopt" in tenant.wait_for_reason("orders", "Converged", "OwnershipConflict")
     assert (_owners(live := tenant.wait_for(CNPG_CLUSTERS, "orders")), live.spec) == ([], before.spec)
     assert tenant.get(SECRETS, "orders-secret") is None
     tenant.apply_cluster("orders", adoptionPolicy="adopt")

@@ -18,7 +18,7 @@ from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 WAREHOUSES, DATABASES = KINDS["Warehouse"].resource.path, KINDS["Database"].resource.path
 UNKNOWN = {"attempt": 1, "since": "2026-11-30T12:00:00Z", "outcome": "sent"}
-PROOF = {"how": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
+PROOF = {"origin": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
 INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
 
 
@@ -75,7 +75,7 @@ async def test_claim_no_longer_needed_by_holder_is_deleted(change: dict[str, Any
     assert not env.claims
 
 
-@pytest.mark.parametrize("part", [{"evidence": PROOF}, {"mark": UNKNOWN}, {"intent": INTENT}])
+@pytest.mark.parametrize("part", [{"ownership": PROOF}, {"createAttempt": UNKNOWN}, {"intent": INTENT}])
 async def test_claim_that_may_own_object_is_not_read(part: dict[str, Any]) -> None:
     env = await env_with_claim(**part)
     env.kube.remove(env.path, "x", "n")
@@ -90,7 +90,7 @@ async def test_claim_that_gained_ownership_since_listing_is_kept() -> None:
     env.kube.advance(GRACE_PERIOD)
     (claim,) = env.claims
     env.kube.before_request = lambda verb, plural, _name: (
-        claim.update(evidence=PROOF) if (verb, plural) == ("get", "claims") else None
+        claim.update(ownership=PROOF) if (verb, plural) == ("get", "claims") else None
     )
     await collect(env)
     assert env.claims
@@ -160,7 +160,7 @@ def resource(name: str, **spec: Any) -> Object:
 
 
 async def test_unclaimed_resources_and_orphaned_claims_are_counted_by_kind() -> None:
-    env = await env_with_claim(evidence=PROOF)
+    env = await env_with_claim(ownership=PROOF)
     collector = env.new_collector()
     observing = resource("watching", managementPolicies={"observeOnly": True})
     deleting = Object({"metadata": {"name": "going", "namespace": "n", "deletionTimestamp": "2026-11-30T13:00:00Z"}})
@@ -182,17 +182,17 @@ async def test_claims_of_another_installation_are_neither_counted_nor_deleted() 
 
 
 async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
-    env = await env_with_claim(evidence=PROOF)
+    env = await env_with_claim(ownership=PROOF)
     collector = env.new_collector()
     assert collector.compute_stats({DATABASES: []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
 
 async def test_metrics_are_exported_only_while_collector_runs() -> None:
-    env = await env_with_claim(evidence=PROOF)
+    env = await env_with_claim(ownership=PROOF)
     collector = env.new_collector()
     task = asyncio.create_task(collector.run())
     await asyncio.sleep(0)
-    sample = ("freehold_claims_without_holder", {"kind": "Warehouse"})
+    sample = ("freehold_orphaned_claims", {"kind": "Warehouse"})
     assert REGISTRY.get_sample_value(*sample) == 1
     task.cancel()
     await asyncio.gather(task, return_exceptions=True)

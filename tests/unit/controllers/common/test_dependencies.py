@@ -45,7 +45,7 @@ def claim(name: str, *parts: str, holder: str = "x", kind: str = "Schema", accou
 
 def with_transfer_annotation(to: str) -> Object:
     result = resource(DATABASE).raw
-    metadata = {**result["metadata"], "annotations": {"freehold.dev/hand-over-to": to}}
+    metadata = {**result["metadata"], "annotations": {"freehold.dev/transfer-to": to}}
     return Object({**result, "metadata": metadata})
 
 
@@ -81,7 +81,7 @@ def test_claim_change_enqueues_only_if_holder_changes() -> None:
     tracker = DependencyTracker()
     tracker.track(WAREHOUSE, Key("Claim", "", "c"))
     before = claim("c", "D", "S")
-    with_attempt = Object({**before.raw, "spec": {**before.spec, "mark": {"attempt": 1, "outcome": "done"}}})
+    with_attempt = Object({**before.raw, "spec": {**before.spec, "createAttempt": {"attempt": 1, "outcome": "done"}}})
     assert not tracker.keys_to_enqueue(before, with_attempt)
     assert tracker.keys_to_enqueue(before, claim("c", "D", "S", holder="y"))
     assert tracker.keys_to_enqueue(before, None)

@@ -69,7 +69,7 @@ BLOCKED_CASES = [
     ("paused", CHANGED, Blocked(Reason.RECONCILE_PAUSED, "m"), {READY: "True", SYNCED: "False"}),
     ("paused on first reconcile", FRESH, Blocked(Reason.RECONCILE_PAUSED, "m"), NOT_READY_NOT_SYNCED),
     ("observe-only", HEALTHY, Blocked(Reason.OBSERVE_ONLY, "m"), {READY: "False", SYNCED: "True"}),
-    ("waiting transfer target", FRESH, Blocked(Reason.AWAITING_HAND_OVER, "m"), NOT_READY_NOT_SYNCED),
+    ("waiting transfer target", FRESH, Blocked(Reason.TRANSFER_PENDING, "m"), NOT_READY_NOT_SYNCED),
     (
         "not converging",
         HEALTHY,

@@ -13,7 +13,7 @@ from freehold.base.backoff import Backoff
 from freehold.kube.objects import Key
 from freehold_controllers.runtime.fair_queue import FairQueue, Priority, WorkerLimits
 from freehold_controllers.runtime.settings import ManagerSettings
-from freehold_controllers.runtime.sharding.partitions import OwnedShards
+from freehold_controllers.runtime.sharding.owned_shards import OwnedShards
 from freehold_controllers.runtime.worker import Dispatcher, KeyHooks, Result, default_shard, run_workers
 from freehold_controllers.runtime.workqueue import WorkQueue
 from tests.harness.fakes.scripted_api import until

@@ -12,12 +12,12 @@ from freehold.claims.model import CreateAttempt
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import Scope
-from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.shard_key import check_shard, scope_fields, shard_key
 
 RAW = {"schemaRef": {"name": "raw"}}
-UNKNOWN = CreateAttempt(attempt=1, since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")
+UNKNOWN = CreateAttempt(attempt=1, pending_since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")
 
 
 def resource(kind: str, name: str, **spec: Any) -> Object:

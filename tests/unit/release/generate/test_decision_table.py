@@ -64,7 +64,7 @@ DELETION_ROWS = list(cases(DELETION_CASES))
 
 def is_owned(inputs: ReconcileInput, state: ObservedState | None) -> bool:
     """Return True if the claim proves ownership of exactly this object instance."""
-    evidence = inputs.claim.evidence if inputs.claim else None
+    evidence = inputs.claim.ownership if inputs.claim else None
     return isinstance(state, Observation) and evidence is not None and evidence.created_on == state.created_on
 
 
@@ -90,9 +90,11 @@ def test_existing_object_is_never_created() -> None:
 
 def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
     for inputs, state in STAYING:
-        evidence = inputs.claim.evidence if inputs.claim else None
+        evidence = inputs.claim.ownership if inputs.claim else None
         if evidence and inputs.kind.holds_data and isinstance(decide(inputs, state), Create):
-            assert inputs.spec.vanished_policy == "Recreate" or (inputs.claim and inputs.claim.intent)
+            assert inputs.spec.management_policies.missing_policy == "Recreate" or (
+                inputs.claim and inputs.claim.intent
+            )
 
 
 def test_recreation_requires_matching_force_new_hash() -> None:
@@ -100,8 +102,8 @@ def test_recreation_requires_matching_force_new_hash() -> None:
         if isinstance(decide(inputs, state), Recreate):
             assert inputs.force_new_hash == inputs.spec_hash == SPEC_HASH
             assert inputs.claim is not None
-            assert inputs.claim.evidence is not None
-            assert inputs.claim.evidence.how == "created" or not inputs.kind.holds_data
+            assert inputs.claim.ownership is not None
+            assert inputs.claim.ownership.origin == "created" or not inputs.kind.holds_data
 
 
 def test_detect_only_never_corrects_drift() -> None:
@@ -116,11 +118,11 @@ def test_ownership_is_recorded_only_by_adoption_or_matching_attempt() -> None:
     for inputs, state in STAYING:
         decision = decide(inputs, state)
         if isinstance(decision, RecordOwnership):
-            attempt = inputs.claim.mark if inputs.claim else None
+            attempt = inputs.claim.create_attempt if inputs.claim else None
             assert isinstance(state, Observation)
             assert inputs.spec.management_policies.adoption_policy == "adopt" or decision.origin == "created"
             assert decision.origin == "adopted" or (
-                attempt and attempt.since and attempt.since <= state.created_on == CREATED_ON
+                attempt and attempt.pending_since and attempt.pending_since <= state.created_on == CREATED_ON
             )
             assert decision.origin == "adopted" or state.owner == inputs.role
 
@@ -136,7 +138,7 @@ def test_retained_object_is_never_dropped() -> None:
             inputs.spec.paused,
         )
         retained = any(options)
-        adopted = inputs.claim is not None and inputs.claim.evidence and inputs.claim.evidence.how == "adopted"
+        adopted = inputs.claim is not None and inputs.claim.ownership and inputs.claim.ownership.origin == "adopted"
         if retained or (adopted and inputs.kind.holds_data and inputs.spec.deletion_policy is None):
             assert not isinstance(decision, Drop)
 
@@ -147,7 +149,7 @@ def test_owned_claim_is_transferred_only_to_ready_target_and_never_released() ->
         assert not isinstance(decision, TransferClaim) or (
             isinstance(inputs.transfer_target, TransferTarget) and inputs.transfer_target.ready
         )
-        if isinstance(decision, Release) and inputs.claim and inputs.claim.evidence and not inputs.abandoned:
+        if isinstance(decision, Release) and inputs.claim and inputs.claim.ownership and not inputs.abandoned:
             assert inputs.transfer_target is None
 
 
@@ -163,7 +165,7 @@ def test_claim_is_released_only_if_object_is_retained_or_proved_absent() -> None
 @pytest.mark.parametrize("deleting", [False, True])
 def test_in_flight_drop_blocks_all_actions_on_owned_object(deleting: bool) -> None:
     for inputs, state in DELETION_ROWS if deleting else STAYING:
-        if inputs.claim is None or inputs.claim.evidence is None:
+        if inputs.claim is None or inputs.claim.ownership is None:
             continue
         decision = (decide_deletion if deleting else decide)(replace(inputs, in_flight="DROP"), state)
         assert isinstance(decision, Blocked)

@@ -80,8 +80,8 @@ async def record_ownership(store: ClaimStore, identity: Identity = IDENTITY) -> 
     claim = await store.read(identity.hash)
     assert claim is not None
     now = store.now()
-    proof = OwnershipProof(how="created", created_on=now, role="R", time=now)
-    await store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
+    proof = OwnershipProof(origin="created", created_on=now, role="R", time=now)
+    await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
     return proof
 
 
@@ -173,7 +173,7 @@ async def test_reapplied_holder_keeps_proof_of_ownership(kube: MemoryKube) -> No
     kube.advance(PAST_GRACE)
     outcome = await acquire(store, requested_claim("a"))
     assert isinstance(outcome, Acquired)
-    assert outcome.claim.spec.evidence == proof
+    assert outcome.claim.spec.ownership == proof
 
 
 async def test_reapplied_holder_gets_new_grace_period(kube: MemoryKube) -> None:
@@ -192,7 +192,7 @@ async def test_new_holder_starts_without_proof_of_ownership(kube: MemoryKube) ->
     kube.advance(PAST_GRACE)
     outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
-    assert outcome.claim.spec.evidence is None
+    assert outcome.claim.spec.ownership is None
 
 
 def _two_constraints() -> list[Identity]:
@@ -252,7 +252,7 @@ async def test_holder_keeps_proof_when_spelling_changes(kube: MemoryKube) -> Non
     proof = await record_ownership(store, table)
     outcome = await acquire(store, requested_claim("a", view))
     assert isinstance(outcome, Acquired)
-    assert (outcome.claim.spec.evidence, outcome.claim.spec.identity.fqn) == (proof, table.fqn)
+    assert (outcome.claim.spec.ownership, outcome.claim.spec.identity.fqn) == (proof, table.fqn)
 
 
 async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> None:
@@ -394,7 +394,7 @@ async def test_transferred_claim_belongs_to_target_with_proof(kube: MemoryKube) 
     kube.advance(PAST_GRACE)
     outcome = await acquire(store, requested_claim("b"))
     assert isinstance(outcome, Acquired)
-    assert (outcome.mode, outcome.claim.spec.evidence) == (AcquireMode.KEPT, proof)
+    assert (outcome.mode, outcome.claim.spec.ownership) == (AcquireMode.KEPT, proof)
     assert isinstance(await acquire(store, requested_claim("a")), ClaimConflict)
     assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
@@ -441,7 +441,10 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
     await store.replace(
-        claim, claim.spec.model_copy(update={"mark": CreateAttempt(attempt=1, since=kube.clock, outcome="sent")})
+        claim,
+        claim.spec.model_copy(
+            update={"createAttempt": CreateAttempt(attempt=1, pending_since=kube.clock, outcome="sent")}
+        ),
     )
     assert not await garbage_collect(store, IDENTITY.hash)
     await record_ownership(store)
@@ -599,7 +602,7 @@ async def test_acquire_all_takes_nothing_from_deleted_holder_on_conflict(kube: M
         assert isinstance(await acquire_all(store, [requested_claim("a"), requested_claim("a", each)]), ClaimConflict)
     remaining = await store.read(IDENTITY.hash)
     assert remaining is not None
-    assert (remaining.spec.holder.namespace, remaining.spec.evidence) == ("gone", proof)
+    assert (remaining.spec.holder.namespace, remaining.spec.ownership) == ("gone", proof)
 
 
 async def test_rollback_keeps_previously_held_claims(kube: MemoryKube) -> None:

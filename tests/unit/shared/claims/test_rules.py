@@ -24,8 +24,8 @@ AFTER_GRACE = CREATED + GRACE_PERIOD
 IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",)))
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="a", name="analytics", uid="1")
 OTHER = HOLDER.model_copy(update={"namespace": "b", "uid": "2"})
-PROOF = OwnershipProof(how="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
-SENT = CreateAttempt(attempt=1, since=CREATED, outcome="sent")
+PROOF = OwnershipProof(origin="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
+SENT = CreateAttempt(attempt=1, pending_since=CREATED, outcome="sent")
 DONE = CreateAttempt(attempt=1, outcome="done")
 DROP = Intent(statement="DROP", created_on=CREATED)
 
@@ -42,8 +42,8 @@ def claim(
     spec = requested.spec.model_copy(
         update={
             "holder": HOLDER.model_copy(update={"since": since}),
-            "evidence": proof,
-            "mark": create_attempt,
+            "ownership": proof,
+            "createAttempt": create_attempt,
             "intent": intent,
         }
     )
@@ -86,20 +86,20 @@ def test_same_holder_keeps_ownership_records() -> None:
     """A resource that is deleted and applied again still owns the object that it created."""
     reapplied = HOLDER.model_copy(update={"uid": "3"})
     taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), reapplied, AFTER_GRACE)
-    assert (taken.evidence, taken.mark, taken.intent) == (PROOF, SENT, DROP)
+    assert (taken.ownership, taken.create_attempt, taken.intent) == (PROOF, SENT, DROP)
     assert (taken.holder.uid, taken.holder.since) == ("3", AFTER_GRACE)
 
 
 def test_new_holder_starts_without_ownership_records() -> None:
     taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), OTHER, AFTER_GRACE)
-    assert (taken.evidence, taken.mark, taken.intent) == (None, None, None)
+    assert (taken.ownership, taken.create_attempt, taken.intent) == (None, None, None)
     assert taken.holder.is_same(OTHER)
     assert taken.identity.identity == IDENTITY
 
 
 def test_transfer_target_inherits_ownership_records() -> None:
     transferred = transfer_claim(claim(proof=PROOF, create_attempt=DONE), OTHER, AFTER_GRACE)
-    assert (transferred.evidence, transferred.mark) == (PROOF, DONE)
+    assert (transferred.ownership, transferred.create_attempt) == (PROOF, DONE)
     assert (transferred.holder.key, transferred.holder.uid, transferred.holder.since) == (OTHER.key, "2", AFTER_GRACE)
     assert transferred.identity.identity == IDENTITY
 
@@ -170,7 +170,7 @@ def test_holder_label_distinguishes_holders_and_ignores_uid() -> None:
 
 
 def test_printer_columns_and_short_name() -> None:
-    assert [column.name for column in CLAIM.columns] == ["KIND", "OWNER", "ACCOUNT", "FQN", "EVIDENCE", "AGE"]
+    assert [column.name for column in CLAIM.columns] == ["KIND", "OWNER", "ACCOUNT", "FQN", "ORIGIN", "AGE"]
     escaped = OWNER_ANNOTATION.replace(".", r"\.")
     assert f".metadata.annotations['{escaped}']" in [column.path for column in CLAIM.columns]
     assert CLAIM.short_names == ("cl",)

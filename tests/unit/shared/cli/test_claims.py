@@ -34,7 +34,7 @@ def populated(cluster: CliCluster) -> CliCluster:
 
 def test_list_shows_owner_account_object_proof_and_age(populated: CliCluster) -> None:
     heading, *rows = populated.run("claims", "list").stdout.splitlines()
-    assert heading.split() == ["KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "EVIDENCE", "AGE"]
+    assert heading.split() == ["KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "ORIGIN", "AGE"]
     assert [row.split() for row in rows] == [
         ["Database", "a/sales", "ACME.PROD", "DATABASE", '"SALES"', "created", "3m"],
         ["Database", "b/sales", "ACME.TEST", "DATABASE", '"SALES"', "3m"],
@@ -49,8 +49,8 @@ def test_list_shows_owner_account_object_proof_and_age(populated: CliCluster) ->
         (["--kind=databases", "--namespace=b"], ["b/sales"]),
         (["--account=acme-prod"], ["a/sales", "b/loading"]),
         (["--account", ACCOUNT.lower()], ["a/sales", "b/loading"]),
-        (["--evidence=created"], ["a/sales"]),
-        (["--evidence=none", "-n", "b"], ["b/sales", "b/loading"]),
+        (["--origin=created"], ["a/sales"]),
+        (["--origin=none", "-n", "b"], ["b/sales", "b/loading"]),
         (["--liveness=live"], ["a/sales"]),
         # The ProviderConfig of b/sales is logged in to a different account than the one in its claim.
         (["--liveness=free"], ["b/sales", "b/loading"]),
@@ -99,10 +99,10 @@ def test_show_accepts_claim_name_or_object_name(populated: CliCluster) -> None:
     assert fields["account"] == f"ACME.PROD ({ACCOUNT})"
     assert fields["holder"] == "Database a/sales"
     assert fields["liveness"] == "live"
-    assert fields["evidence"].startswith("created at 2026-11-30")
+    assert fields["ownership"].startswith("created at 2026-11-30")
     document = populated.json("claims", "show", SALES.hash)
     assert document["identity"]["namespaceClass"] == "DATABASE"
-    assert document["evidence"]["role"] == "R"
+    assert document["ownership"]["role"] == "R"
 
 
 def test_release_rejects_ambiguous_name(populated: CliCluster) -> None:

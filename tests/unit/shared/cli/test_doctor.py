@@ -64,7 +64,7 @@ def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
         (
             [assignment_lease(), replica_lease("a"), replica_lease("b", ago=16, skew=600)],
             FindingStatus.WARNING,
-            "32 of 64 partitions have no",
+            "32 of 64 shards have no",
         ),
         ([assignment_lease(), replica_lease("a", ago=16)], FindingStatus.ERROR, "no replica renews"),
         ([assignment_lease("{"), replica_lease("a")], FindingStatus.ERROR, "can't be read"),

@@ -67,7 +67,7 @@ class ClusterReconcileContext:
     @property
     def owned_uid(self) -> str | None:
         """UID of the CloudNativePG Cluster recorded in the claim, or None."""
-        return self.claim.spec.evidence.uid if self.claim.spec.evidence else None
+        return self.claim.spec.ownership.uid if self.claim.spec.ownership else None
 
     @property
     def desired(self) -> EffectiveSpec:

@@ -118,7 +118,7 @@ class ClusterReconciler:
         ctx.hold(await claims.acquire_claim(self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()))
         # Check now, so that no child objects are created for a foreign Cluster.
         if ctx.live is not None and (check := ctx.ownership_strategy.check(ctx.live)).ownership is Ownership.FOREIGN:
-            raise ReconcileError("OwnedByOther", check.message)
+            raise ReconcileError("OwnershipConflict", check.message)
 
     async def _read_cluster(self, ctx: ClusterReconcileContext) -> Object | None:
         resource_type = self._provisioner.resource_type

@@ -44,7 +44,7 @@ class DatabaseClaims:
 
     def ownership_proof(self, key: CatalogKey) -> OwnershipProof | None:
         """Return the proof of ownership, or None if there is none."""
-        return self.held[key].spec.evidence if key in self.held else None
+        return self.held[key].spec.ownership if key in self.held else None
 
     def may_own_object(self, key: CatalogKey) -> bool:
         """Return True if the holder owns the object or may have created it."""
@@ -52,7 +52,7 @@ class DatabaseClaims:
 
     def has_create_attempt(self, key: CatalogKey) -> bool:
         """Return True if the object was absent and its creation may have been requested since."""
-        return key in self.held and self.held[key].spec.mark is not None
+        return key in self.held and self.held[key].spec.create_attempt is not None
 
     def ownership_state(self, key: CatalogKey, *, requested: bool = False) -> OwnershipState:
         """Return the ownership state of an object on the server. See `classify_ownership`."""
@@ -81,14 +81,14 @@ class DatabaseClaims:
             await self.record_ownership(key, "created")
             return OwnershipState.OWNED
         if state is OwnershipState.FOREIGN and key in self.held:
-            await self.held[key].update(mark=None)
+            await self.held[key].update(create_attempt=None)
         return state
 
     async def record_create_attempt(self, key: CatalogKey) -> None:
         """Record that the object is absent. Call this before requesting its creation."""
         if not self.has_create_attempt(key):
-            attempt = CreateAttempt(attempt=1, since=self._deps.now, outcome="sent")
-            await self.held[key].update(mark=attempt, evidence=None, intent=None)
+            attempt = CreateAttempt(attempt=1, pending_since=self._deps.now, outcome="sent")
+            await self.held[key].update(create_attempt=attempt, ownership=None, intent=None)
 
     async def record_ownership(self, key: CatalogKey, origin: Literal["created", "adopted"]) -> None:
         """Record ownership of the observed object."""
@@ -123,7 +123,7 @@ class DatabaseClaims:
                 and classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
                 is OwnershipState.OWNED
             ):
-                await self.held[key].update(evidence=claim.spec.evidence)
+                await self.held[key].update(ownership=claim.spec.ownership)
                 await self._deps.store.delete(claim)
 
 

@@ -181,10 +181,10 @@ class DatabaseContext:
                 uid=resource.uid, generation=resource.generation, deletion_policy=self.entry.deletion_policy
             )
         else:
-            retention = unlisted_retention(claim.spec.listing if claim else None, resource.uid, resource.generation)
+            retention = unlisted_retention(claim.spec.retention if claim else None, resource.uid, resource.generation)
         self.update_status(deletion_policy=retention.deletion_policy)
         if claim:
-            await claim.update(listing=retention)
+            await claim.update(retention=retention)
 
     async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
         """Return the ownership state of the database and its roles, and record ownership of newly created ones.

@@ -124,7 +124,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         database.update_status(database_ref=None)
         if conflict := cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
-                "OwnedByOther", f"it is managed by {conflict}: choose another name, or have that let go of it"
+                "OwnershipConflict", f"it is managed by {conflict}: choose another name, or have that let go of it"
             )
         if states[key] is not OwnershipState.ABSENT or not claims.has_create_attempt(key):
             # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
@@ -133,7 +133,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         remedy = (
             "restore it and set adoptionPolicy to adopt, or take it out of the spec and list it anew to have it empty"
         )
-        raise ReconcileError("Vanished", f"somebody has dropped it: {remedy}")
+        raise ReconcileError("ExternalObjectMissing", f"somebody has dropped it: {remedy}")
     _require_unlisted(database, entry, states)
     _require_unprivileged(database, entry, states)
     foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
@@ -165,7 +165,7 @@ def _require_unlisted(
         secret = secrets.cnpg_secret_name(entry, database.names, role_type)
         if not ours and server.cnpg.listed_secret(role) not in (None, secret):
             remedy = "choose another name, or have it taken out there"
-            raise ReconcileError("OwnedByOther", f"somebody lists role {role} in {server.cnpg.live.key}: {remedy}")
+            raise ReconcileError("OwnershipConflict", f"somebody lists role {role} in {server.cnpg.live.key}: {remedy}")
 
 
 def _require_unprivileged(

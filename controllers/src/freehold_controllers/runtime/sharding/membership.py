@@ -40,7 +40,7 @@ from freehold.kube.lease import NEVER, STALE_WRITE_ERRORS, Lease, LeaseAnnotatio
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import SHARED_HOLDER, ShardAssignment, lease_holder
 from freehold_controllers.runtime.settings import ManagerSettings
-from freehold_controllers.runtime.sharding.partitions import NotActive, OwnedShards
+from freehold_controllers.runtime.sharding.owned_shards import NotActive, OwnedShards
 from freehold_controllers.runtime.sharding.peers import (
     OverlappingInstallations,
     PeerSnapshot,
@@ -282,7 +282,7 @@ class Replica:
         may_take = self._extend_validity() and may_take and not self._leaving
         held = {each: epoch for each, epoch in after.held_by(me).items() if may_take or each in shards.held}
         if held != shards.held:
-            _log.info("this process holds %d of %d partitions", len(held), sharding.SHARD_COUNT)
+            _log.info("this process holds %d of %d shards", len(held), sharding.SHARD_COUNT)
         shards.update(held, desired if may_take else shards.open)
         if written.uid != self._assignment_uid and not shards.busy:
             self._assignment_uid = written.uid
@@ -335,7 +335,7 @@ class Replica:
 
     def _drop_shards(self, reason: str) -> None:
         if self.shards.held:
-            _log.warning("%s; this process stops working until it has partitions again", reason)
+            _log.warning("%s; this process stops working until it has shards again", reason)
             self._on_lost()
             self.shards.abort()
 

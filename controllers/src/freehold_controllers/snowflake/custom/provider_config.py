@@ -302,7 +302,11 @@ class ProviderConfigReconciler:
             )
             # Read the resource again, because its status may have been written before the failure.
             live = await self._deps.kube.get(PROVIDER_CONFIG.path, config.name, config.namespace)
-            return live, secret, {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("False", Reason.NOT_HELD, message)}
+            return (
+                live,
+                secret,
+                {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("False", Reason.SECRET_NOT_PROTECTED, message)},
+            )
 
     async def _report_failure(
         self,

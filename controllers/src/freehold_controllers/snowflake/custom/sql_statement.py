@@ -118,17 +118,21 @@ class ScriptRunner:
         verifiable = effect is not None and effect.matched is (purpose == "revert")
         for number, statement in enumerate(statements[len(completed) :], len(completed) + 1):
             progress = ScriptProgress(
-                purpose=purpose, done=completed, sent=statement.hash, since=self.deps.now, telling=verifiable
+                purpose=purpose,
+                completed=completed,
+                in_flight=statement.hash,
+                since=self.deps.now,
+                verifiable=verifiable,
             )
             # Without this record, a statement that ran just before a crash would be sent again.
             await handle.record_progress(progress)
             self.deps.in_flight.begin(handle.uid, number)
             description = f"statement {number} of {len(statements)} of spec.{purpose} ({statement.verb})"
             # If the first statement fails, restore the progress of the earlier script, which is still accurate.
-            progress_on_failure = ScriptProgress(purpose=purpose, done=completed) if completed else previous
+            progress_on_failure = ScriptProgress(purpose=purpose, completed=completed) if completed else previous
             await self._send(handle, statement, progress_on_failure, description, statement_timeout(spec))
             completed, verifiable = (*completed, statement.hash), False
-        await handle.record_progress(ScriptProgress(purpose=purpose, done=completed))
+        await handle.record_progress(ScriptProgress(purpose=purpose, completed=completed))
 
     async def _send(
         self,
@@ -219,8 +223,8 @@ class SQLStatementReconciler(CustomReconciler):
     async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
         """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
         deps, progress = self._deps, claim.spec.progress
-        started = progress is not None and (progress.done or progress.sent or progress.purpose == "revert")
-        if claim.spec.evidence is None and not started:
+        started = progress is not None and (progress.completed or progress.in_flight or progress.purpose == "revert")
+        if claim.spec.ownership is None and not started:
             return
         if reason := await self._retention_reason(ctx, spec, claim):
             deps.record_event(ctx.resource, Reason.RELEASED, f"nothing is undone: {reason}")
@@ -239,7 +243,7 @@ class SQLStatementReconciler(CustomReconciler):
         self._check_same_account(claim, login)
         runner, handle = self._build_runner(ctx, spec, login), ClaimHandle(deps.store, claim)
         effect = await runner.observe(spec)
-        if progress and progress.sent:
+        if progress and progress.in_flight:
             await self._resolve_in_flight(ctx, spec, handle, effect, progress)
         await runner.run(handle, spec, "revert", effect)
         deps.record_event(ctx.resource, Reason.DROPPED, "spec.revert has run")
@@ -272,7 +276,7 @@ class SQLStatementReconciler(CustomReconciler):
         self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *provider_ref(ctx.resource)))
         config = await self._deps.store.get(PROVIDER_CONFIG.path, *provider_ref(ctx.resource)) or Object({})
         default = (config.spec.get("deletion") or {}).get("default")
-        proof = claim.spec.evidence
+        proof = claim.spec.ownership
         if config.annotations.get(ABANDON_DEPENDENTS) == "true":
             return f"the annotation {ABANDON_DEPENDENTS} of its ProviderConfig abandons it"
         if (spec.deletion_policy or default) == "Orphan":
@@ -281,7 +285,7 @@ class SQLStatementReconciler(CustomReconciler):
             return "it is only observed"
         if spec.revert is None:
             return "spec.revert isn't set"
-        if proof is not None and proof.how == "adopted" and spec.deletion_policy is None:
+        if proof is not None and proof.origin == "adopted" and spec.deletion_policy is None:
             return "its effect was adopted, and deletionPolicy: Delete isn't written out"
         return None
 
@@ -388,14 +392,14 @@ class SQLStatementReconciler(CustomReconciler):
         now = self._deps.now
         force_new_hash = ctx.resource.annotations.get(FORCE_NEW_ANNOTATION)
         return OwnershipProof(
-            how=origin, created_on=now, role=login.role, time=now, force_new=force_new_hash, statements=hashes
+            origin=origin, created_on=now, role=login.role, time=now, force_new=force_new_hash, statements=hashes
         )
 
     def _build_input(
         self, ctx: ReconcileContext, spec: SQLStatementSpec, handle: ClaimHandle, effect: ObservedEffect | None
     ) -> StatementInput:
         progress, annotations = handle.spec.progress, ctx.resource.annotations
-        number = len(progress.done) + 1 if progress and progress.sent else None
+        number = len(progress.completed) + 1 if progress and progress.in_flight else None
         generation, attempted = self._attempted.get(ctx.key, (ctx.resource.generation, set()))
         return StatementInput(
             spec=spec,
@@ -438,8 +442,8 @@ class SQLStatementReconciler(CustomReconciler):
 def _resolved_progress(progress: ScriptProgress | None, *, ran: bool) -> ScriptProgress | None:
     if progress is None:
         return None
-    completed = (*progress.done, progress.sent) if ran and progress.sent else progress.done
-    return ScriptProgress(purpose=progress.purpose, done=completed)
+    completed = (*progress.completed, progress.in_flight) if ran and progress.in_flight else progress.completed
+    return ScriptProgress(purpose=progress.purpose, completed=completed)
 
 
 def _read_only_result(decision: RunScript | RecordOutcome | RevertAndRerun | AdoptEffect) -> Blocked:
@@ -457,8 +461,8 @@ def _format_statement_count(count: int) -> str:
 
 
 def _ready_message(handle: ClaimHandle) -> str:
-    proof = handle.spec.evidence
-    adopted = proof is not None and proof.how == "adopted"
+    proof = handle.spec.ownership
+    adopted = proof is not None and proof.origin == "adopted"
     return "the effect was there, and is adopted" if adopted else "spec.execute has run"
 
 
@@ -468,7 +472,7 @@ def _status_fields(
     spec: SQLStatementSpec | None = None,
     handle: ClaimHandle | None = None,
 ) -> dict[str, object]:
-    proof = handle.spec.evidence if handle else None
+    proof = handle.spec.ownership if handle else None
     ran = len(proof.statements or ()) if proof else 0
     return {
         "account": login.account.name,

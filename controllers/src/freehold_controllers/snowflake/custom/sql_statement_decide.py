@@ -100,21 +100,21 @@ def completed_hashes(
     progress: ScriptProgress | None, purpose: ScriptPurpose, hashes: tuple[str, ...]
 ) -> tuple[str, ...]:
     """Return the hashes of the completed statements, or nothing if the script no longer starts with them."""
-    completed = progress.done if progress and progress.purpose == purpose else ()
+    completed = progress.completed if progress and progress.purpose == purpose else ()
     return completed if hashes[: len(completed)] == completed else ()
 
 
 def decide(state: StatementInput) -> StatementDecision:
     """Return the next action for a resource that is not being deleted."""
     spec, claim, progress = state.spec, state.claim, state.claim.progress
-    if progress and progress.sent:
+    if progress and progress.in_flight:
         return resolve_outcome(state, progress)
     if claim.intent:
         return RevertAndRerun()
     hashes = statement_hashes(spec.execute)
-    if claim.evidence is None:
+    if claim.ownership is None:
         return _decide_first_run(state, hashes)
-    if claim.evidence.statements not in (None, hashes):
+    if claim.ownership.statements not in (None, hashes):
         return _decide_changed_script(state)
     if state.effect is None or state.effect.matched:
         return ScriptDone()
@@ -124,8 +124,8 @@ def decide(state: StatementInput) -> StatementDecision:
 def resolve_outcome(state: StatementInput, progress: ScriptProgress) -> RecordOutcome | Blocked:
     """Determine the outcome of a statement whose response was lost. Block if it cannot be determined."""
     total = len(statement_hashes(script_for(state.spec, progress.purpose)))
-    number = len(progress.done) + 1
-    verifiable = progress.telling and state.effect is not None
+    number = len(progress.completed) + 1
+    verifiable = progress.verifiable and state.effect is not None
     took_effect = state.effect is not None and state.effect.matched is (progress.purpose != "revert")
     name = f"statement {number} of spec.{progress.purpose}"
     since = progress.since.isoformat(timespec="seconds") if progress.since else ""
@@ -155,14 +155,18 @@ def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> Stateme
             "managementPolicies.adoptionPolicy to adopt to take it over without running spec.execute"
         )
         return Blocked(Reason.RESOURCE_ALREADY_EXISTS, message)
-    if progress and progress.purpose == "execute" and completed_hashes(progress, "execute", hashes) != progress.done:
+    if (
+        progress
+        and progress.purpose == "execute"
+        and completed_hashes(progress, "execute", hashes) != progress.completed
+    ):
         return _decide_changed_script(state)
     return RunScript("execute")
 
 
 def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
     """Decide for a script that has changed since it ran."""
-    script_hash, proof = execute_hash(state.spec), state.claim.evidence
+    script_hash, proof = execute_hash(state.spec), state.claim.ownership
     if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
         return RevertAndRerun()
     return Blocked(Reason.IMMUTABLE_FIELD, execute_changed_message(state.spec))
@@ -178,13 +182,11 @@ def _decide_missing_effect(state: StatementInput, effect: ObservedEffect) -> Sta
         return _not_converging("update", drift) if "update" in state.attempted else RunScript("update")
     if "execute" in state.attempted:
         return _not_converging("execute", "spec.observe doesn't show the effect")
-    recreate = (spec.vanished_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
+    recreate = (spec.management_policies.missing_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
     if recreate and not detect_only:
         return RunScript("execute")
-    message = (
-        "spec.observe doesn't show the effect any more: set vanishedPolicy to Recreate to have spec.execute run again"
-    )
-    return Blocked(Reason.VANISHED, message)
+    message = "spec.observe doesn't show the effect any more: set managementPolicies.missingPolicy to Recreate to have spec.execute run again"
+    return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message)
 
 
 def _not_converging(purpose: ScriptPurpose, problem: str) -> Blocked:

@@ -119,7 +119,7 @@ async def acquire_claims(
     }
     missing = [each for each in desired if each.name not in ours]
     stale: Sequence[Claim] = ()
-    if managed.has_bindings or missing or any(claim.spec.evidence is None for claim in ours.values()):
+    if managed.has_bindings or missing or any(claim.spec.ownership is None for claim in ours.values()):
         # A claim pins the identity. Before a create or adoption, check that the resource does not already own an object
         # that its references or provider resolved to earlier.
         stale = await _prune_claims(deps, managed, identities)
@@ -185,7 +185,7 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
         str(holder) if holder.namespace == managed.object.namespace else f"a {holder.kind} in another namespace"
     )
     declared = f"{object_type.lower()} {target.fqn} is declared by {holder_name}"
-    if claim.spec.evidence is not None:
+    if claim.spec.ownership is not None:
         status.warn_owner_mismatch(deps, managed, declared, holder)
         return
     deps.tracker.track(managed.key, holder.resource_key)
@@ -212,7 +212,7 @@ def _blocked_by_holder(
     deps.tracker.track(managed.key, claim.spec.holder.resource_key)
     if isinstance(failure, TransferPending):
         message = conflicts.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
-        return Blocked(Reason.AWAITING_HAND_OVER, message)
+        return Blocked(Reason.TRANSFER_PENDING, message)
     format_message = (
         conflicts.holder_unknown_message if isinstance(failure, HolderUnknown) else conflicts.conflict_message
     )
@@ -236,7 +236,7 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
     for claim in held:
         if not claim.spec.in_flight:
             await deps.store.delete(claim)
-            if claim.spec.evidence is not None:
+            if claim.spec.ownership is not None:
                 message = f"{claim.spec.identity.fqn} is only observed from now on, and owned by no resource"
                 deps.record_event(managed.object, Reason.RELEASED, message)
     return not any(claim.spec.in_flight for claim in held)

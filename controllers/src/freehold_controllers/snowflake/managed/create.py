@@ -54,16 +54,16 @@ async def create(
 ) -> ObservedState:
     """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does."""
     before, timeout = handle.spec, managed.kind.statement_timeout
-    if not deps.in_flight.may_create(handle.uid, before.mark, timeout):
+    if not deps.in_flight.may_create(handle.uid, before.create_attempt, timeout):
         message = f"a CREATE of {client.target} by another process may still be under way, which must be over first"
         raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
     window = deps.in_flight.create_window(timeout)
     state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
     if isinstance(state, NameTaken):
         deps.taken_names.add(handle.uid, _request_key(managed, client))
-    if handle.spec.evidence != before.evidence:
+    if handle.spec.ownership != before.ownership:
         _clear_in_flight_alter(deps, handle, before)
-        if before.evidence and not before.intent:
+        if before.ownership and not before.intent:
             writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} had disappeared and was created anew")
         else:
             writer.record_event(Reason.CREATED, f"{client.target} was created")
@@ -87,10 +87,10 @@ async def _attempt_create(
             case the attempt stays pending in the claim.
         ReconcileError: A precondition such as the parent object is missing, or the created object is not ours.
     """
-    previous_attempt = handle.spec.mark
+    previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = client.kind.build_create(client.target, spec)
-    if handle.spec.evidence is None:
+    if handle.spec.ownership is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.
     desired_hash = hashes.desired_value_hash(client.kind, spec)
@@ -129,7 +129,7 @@ async def _attempt_create(
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     await record_ownership(client, handle, "created", observed, force_new=force_new, value_hash=desired_hash)
     await _run_post_create_steps(client, handle, spec)
-    return await client.observe_or_absence("deep", handle.spec.evidence)
+    return await client.observe_or_absence("deep", handle.spec.ownership)
 
 
 async def take_ownership(
@@ -163,7 +163,7 @@ def _request_key(managed: ManagedResource, client: ExternalClient) -> Hashable:
 
 def _clear_in_flight_alter(deps: Dependencies, handle: ClaimHandle, before: ClaimSpec) -> None:
     """Record that no CREATE OR ALTER can be in flight for an object that had no owner until now."""
-    if before.evidence is None:
+    if before.ownership is None:
         deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
 
 
@@ -228,7 +228,7 @@ def _owned_by_future_grant(client: ExternalClient, observed: Observation | None)
         f"belongs to role {observed.owner}" if observed and observed.owner else f"can't be seen by role {client.role}"
     )
     return Blocked(
-        Reason.OWNED_BY_OTHER,
+        Reason.OWNED_BY_ANOTHER_ROLE,
         f"{client.target} was created and {problem}: a future OWNERSHIP grant has taken it at birth, so that Freehold "
         f"leaves it alone. Run GRANT OWNERSHIP ... TO ROLE {client.role}, or declare it under a "
         "ProviderConfig of that role",

@@ -113,7 +113,7 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
     if deps.read_only and isinstance(decision, Release | TransferClaim):
         raise_if_blocked(read_only_claim_result(inputs, decision))
     elif isinstance(decision, Release):
-        if claim.spec.evidence and handle.spec.intent is None:
+        if claim.spec.ownership and handle.spec.intent is None:
             deps.record_event(managed.object, Reason.RELEASED, decision.message)
         # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
         await handle.release()
@@ -121,7 +121,9 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
         await _add_target_finalizer(deps, managed, decision.to)
         # After a crash, the next reconcile finds that the claim has another holder.
         await handle.transfer(decision.to)
-        deps.record_event(managed.object, Reason.HANDED_OVER, f"{inputs} stays in Snowflake: {decision.to} owns it now")
+        deps.record_event(
+            managed.object, Reason.CLAIM_TRANSFERRED, f"{inputs} stays in Snowflake: {decision.to} owns it now"
+        )
     elif isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
 
@@ -154,7 +156,7 @@ async def _observe_and_drop(
     if not deps.read_only:
         await update.resume_suspended(client, handle)
     inputs = replace(inputs, role=client.role)
-    state = await client.observe_ignoring_parent(handle.spec.evidence)
+    state = await client.observe_ignoring_parent(handle.spec.ownership)
     for _ in range(_MAX_DECISIONS):
         state = await with_ownership_details(client, handle.spec, state)
         match decide_deletion(replace(inputs, claim=handle.spec), state), state:
@@ -187,7 +189,7 @@ async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, h
     The webhook does not validate a resource that is being deleted. Its providerRef could name any ProviderConfig, and
     its spec could newly request that ownership revert to Freehold's role.
     """
-    proof, role = handle.spec.evidence, managed.spec.use_role
+    proof, role = handle.spec.ownership, managed.spec.use_role
     reverts_on_delete = managed.kind.reverts_on_delete(managed.spec)
     if proof and proof.provider == "/".join(managed.provider) and role in (None, proof.role) and not reverts_on_delete:
         return

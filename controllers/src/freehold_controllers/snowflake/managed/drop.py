@@ -186,7 +186,7 @@ async def drop(
     # After a crash, the intent shows that Freehold may have dropped the object.
     await handle.record_intent(statement, observed.created_on)
     # Observe again, because the checks and writes above took time.
-    current = await client.observe_ignoring_parent(handle.spec.evidence)
+    current = await client.observe_ignoring_parent(handle.spec.ownership)
     vetoed = client.kind.drop.veto is not None and isinstance(current, Observation) and client.kind.drop.veto(current)
     if vetoed or not client.is_same_instance(current, observed):
         await _cancel_drop(deps, managed, handle, reserved_at, current)
@@ -207,13 +207,13 @@ async def drop(
         deps.in_flight.finish(handle.uid, "DROP")
         # "Does not exist or not authorized" is ambiguous, so observe again.
         missing = error.error_class is ErrorClass.MISSING
-        current = await client.observe_ignoring_parent(handle.spec.evidence) if missing else observed
+        current = await client.observe_ignoring_parent(handle.spec.ownership) if missing else observed
         await _cancel_drop(deps, managed, handle, reserved_at, current)
         if client.is_same_instance(current, observed):
             raise await explain_drop_error(client, error) from error
         return current
     deps.in_flight.finish(handle.uid, "DROP")
-    after = await client.observe_ignoring_parent(handle.spec.evidence)
+    after = await client.observe_ignoring_parent(handle.spec.ownership)
     if isinstance(after, Observation) and client.is_same_instance(after, observed):
         # REVOKE succeeds without effect on privileges that another role granted.
         await _cancel_drop(deps, managed, handle, reserved_at, after)

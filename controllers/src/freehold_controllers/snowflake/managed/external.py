@@ -205,10 +205,14 @@ class InFlightStatements:
         timeout = kind.statement_timeout
         if claim.intent is not None and self.is_in_flight(uid, "DROP", timeout):
             return "DROP"
-        attempt = claim.mark
-        if attempt is not None and attempt.since is not None and self.is_in_flight(uid, attempt.attempt, timeout):
+        attempt = claim.create_attempt
+        if (
+            attempt is not None
+            and attempt.pending_since is not None
+            and self.is_in_flight(uid, attempt.attempt, timeout)
+        ):
             return "CREATE"
-        uses_create_or_alter = claim.evidence is not None and (
+        uses_create_or_alter = claim.ownership is not None and (
             kind.needs_create_or_alter or spec.management_policies.create_or_alter
         )
         return (
@@ -230,7 +234,7 @@ class InFlightStatements:
         state = self._state_for(claim_uid)
         pending = (
             create_attempt is not None
-            and create_attempt.since is not None
+            and create_attempt.pending_since is not None
             and self.is_in_flight(claim_uid, create_attempt.attempt, timeout)
         )
         state.create_allowed = state.create_allowed or state.epoch is None or not pending

@@ -296,7 +296,7 @@ async def _reconcile_object(
     deps, claim, identity = ctx.deps, handle.spec, handle.spec.identity.identity
     client = client_for(identity.name)
     # Once ownership is recorded, it no longer depends on the owner role.
-    if claim.evidence is None:
+    if claim.ownership is None:
         await check_ownership_recorded(deps, managed, identity)
     inputs = replace(
         _build_input(ctx, managed, client, claim),
@@ -306,7 +306,7 @@ async def _reconcile_object(
         in_flight=deps.in_flight.find(handle.uid, claim, managed.kind, managed.spec),
     )
     if deps.read_only:
-        ctx.observed_deep, state = True, await client.observe_or_absence("deep", claim.evidence)
+        ctx.observed_deep, state = True, await client.observe_or_absence("deep", claim.ownership)
         ctx.writer.drift[client.target] = find_drift(inputs, state)
         return ObjectResult(client.target, *await reconcile_read_only(deps, managed, client, inputs, state))
     async with graph_lock(deps, managed.kind, identity):
@@ -358,7 +358,7 @@ async def _converge(
                 # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
                 await take_ownership(deps, managed, client, handle, writer, origin, observed)
                 inputs = replace(inputs, changed=all_fields, unsent=all_fields)
-                state = await client.observe_or_absence("deep", handle.spec.evidence)
+                state = await client.observe_or_absence("deep", handle.spec.ownership)
             case Update() as change, Observation() as observed:
                 # Track fields first, as for Create. After a crash, the next reconcile applies the rest.
                 await writer.track_fields(inputs.changed)
@@ -368,7 +368,7 @@ async def _converge(
                 attempts = inputs.update_attempts + 1
                 inputs = replace(inputs, tracked=tracked, unsent=frozenset(), update_attempts=attempts)
                 # Verify the update with a new observation instead of assuming that it worked.
-                state = await client.observe_or_absence("deep", handle.spec.evidence)
+                state = await client.observe_or_absence("deep", handle.spec.ownership)
                 if isinstance(state, Observation):
                     await handle.finish_rebind(hashes.observed_value_hash(kind, state))
             case Recreate(), Observation() as observed:
@@ -391,7 +391,7 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     """Make the first observation. A shared result can show that the object is in sync, but cannot justify a write."""
     ctx.observed_deep = bool(inputs.changed) or ctx.depth == "deep"
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
-    proof = inputs.claim.evidence if inputs.claim else None
+    proof = inputs.claim.ownership if inputs.claim else None
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
     if not isinstance(state, Observation) or isinstance(decide(inputs, state), InSync):
         return state

@@ -146,7 +146,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             f"it has no effect in {format_names(schemas)}, whose own future grants on this type of object replace those of "
             "the database: grant it there, too"
         )
-        self._overridden = self.warning_condition(OVERRIDDEN, Reason.SCHEMAS_NOT_COVERED, message)
+        self._overridden = self.warning_condition(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
 
     def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""
@@ -195,7 +195,7 @@ def warn_dangling_references(deps: Dependencies, managed: ManagedResource, dropp
     """Record a warning Event on each cached resource that still references a dropped object."""
     message = f"{dropped} was dropped, but this manifest names it: what needs it fails until you name another one"
     for resource in _referencing_resources(deps, managed, dropped):
-        deps.record_event(resource, Reason.STILL_NAMED, message, type_="Warning")
+        deps.record_event(resource, Reason.DANGLING_REFERENCE, message, type_="Warning")
 
 
 def _referencing_resources(deps: Dependencies, managed: ManagedResource, dropped: Target) -> Iterator[Object]:
@@ -228,4 +228,4 @@ def warn_owner_mismatch(deps: Dependencies, managed: ManagedResource, descriptio
         message = (
             f"{description}, whose useRole isn't the new owner: name the same role, or grant the new owner to that one"
         )
-        deps.record_event(managed.object, Reason.OWNERS_DISAGREE, message, type_="Warning")
+        deps.record_event(managed.object, Reason.OWNER_MISMATCH, message, type_="Warning")

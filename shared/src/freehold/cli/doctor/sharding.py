@@ -45,11 +45,11 @@ def evaluate_shard_coverage(controller: str, leases: Sequence[Object], now: date
         return FindingStatus.ERROR, f"the assignment in Lease {controller} can't be read"
     shard_counts = sorted((len(assignment.held_by(each)) for each in alive), reverse=True)
     if unowned := SHARD_COUNT - sum(shard_counts):
-        return FindingStatus.WARNING, f"{unowned} of {SHARD_COUNT} partitions have no live holder"
+        return FindingStatus.WARNING, f"{unowned} of {SHARD_COUNT} shards have no live holder"
     owners = (
         f"{len(shard_counts)} replicas ({' + '.join(map(str, shard_counts))})" if len(shard_counts) > 1 else "1 replica"
     )
-    return FindingStatus.OK, f"all {SHARD_COUNT} partitions are held, by {owners}"
+    return FindingStatus.OK, f"all {SHARD_COUNT} shards are held, by {owners}"
 
 
 async def check_clocks(installation: Installation) -> Findings:

@@ -103,10 +103,10 @@ class _PostgresPlanner:
             return [each async for each in self._plan_databases(resource, spec)]
         effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
         claim = await self._store.read(cluster_identity(resource.namespace, resource.name).hash)
-        return [each async for each in self._plan_cluster(resource, effective, claim.spec.evidence if claim else None)]
+        return [each async for each in self._plan_cluster(resource, effective, claim.spec.ownership if claim else None)]
 
     async def _plan_cluster(
-        self, resource: Object, effective: EffectiveSpec, evidence: OwnershipProof | None
+        self, resource: Object, effective: EffectiveSpec, proof: OwnershipProof | None
     ) -> AsyncIterator[PlanEntry]:
         owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
         names = ClusterNames(resource.namespace, resource.name)
@@ -116,7 +116,7 @@ class _PostgresPlanner:
         objects = {each.name: each for each in desired_cluster_objects(effective, owner, secret, cluster)}
         for each in objects.values():
             if each.resource_type is CNPG_CLUSTERS:
-                check = _check_cluster_ownership(resource, cluster, owner, evidence)
+                check = _check_cluster_ownership(resource, cluster, owner, proof)
                 yield _with_notes(
                     _plan_child(resource.key, each, cluster, check), _deferred_changes(effective, cluster)
                 )
@@ -168,7 +168,7 @@ class _PostgresPlanner:
         if isinstance(account, Unresolved):
             return None
         claim = await self._store.read(Identity(account.key, DATABASE_CLASS, Name((database,))).hash)
-        return claim.spec.evidence if claim else None
+        return claim.spec.ownership if claim else None
 
     async def _get_child(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         try:
@@ -195,7 +195,7 @@ def _plan_child(
 
 
 def _check_cluster_ownership(
-    resource: Object, live: Object | None, owner: ChildOwner, evidence: OwnershipProof | None
+    resource: Object, live: Object | None, owner: ChildOwner, proof: OwnershipProof | None
 ) -> OwnershipCheck | None:
     if live is None:
         return None
@@ -204,7 +204,7 @@ def _check_cluster_ownership(
         ownership.is_restore_pending(resource, live),
     )
     return ownership.check_cluster_ownership(
-        live, owner, evidence.uid if evidence else None, adopt=adopts, restore_pending=restores
+        live, owner, proof.uid if proof else None, adopt=adopts, restore_pending=restores
     )
 
 

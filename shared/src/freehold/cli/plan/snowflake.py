@@ -405,7 +405,7 @@ async def _plan_reconcile(
     if blocked := check_paused(subject.spec):
         return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
     # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
-    proof = subject.claim.evidence if subject.claim else None
+    proof = subject.claim.ownership if subject.claim else None
     uses_other_role = proof is not None and observer.settings.role not in (None, login.role)
     try:
         observed = await _observe(observer, proof)
@@ -442,7 +442,7 @@ async def _plan_reconcile(
     creates = isinstance(plan.decision, Create | Recreate) and not parent_planned
     adopts = (
         plan.new_proof is not None
-        and plan.new_proof.how == "adopted"
+        and plan.new_proof.origin == "adopted"
         and (proof is None or proof.created_on != plan.new_proof.created_on)
     )
     return PlanEntry(
@@ -473,7 +473,7 @@ async def _plan_deletion(
     """
     decision = decide_deletion(subject, None)
     if isinstance(decision, Observe):
-        observed = await observer.observe_ignoring_parent(subject.claim.evidence if subject.claim else None)
+        observed = await observer.observe_ignoring_parent(subject.claim.ownership if subject.claim else None)
         decision = decide_deletion(subject, observed)
         if isinstance(decision, Drop) and isinstance(observed, Observation):
             blocked = await _check_droppable(observer, subject, login, force=force)

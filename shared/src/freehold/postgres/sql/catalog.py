@@ -216,7 +216,7 @@ class OwnershipState(Enum):
 
 def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
     """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
-    return claim.evidence is not None and (claim.evidence.uid or "").startswith(f"{cluster_uid}/")
+    return claim.ownership is not None and (claim.ownership.uid or "").startswith(f"{cluster_uid}/")
 
 
 def classify_ownership(
@@ -230,13 +230,13 @@ def classify_ownership(
         cluster_uid: UID of the provisioner's cluster. Proof from another cluster is ignored.
         requested: True if the object appears to have been created by the provisioner at our request.
     """
-    proof = claim.evidence.uid if claim and claim.evidence else None
+    proof = claim.ownership.uid if claim and claim.ownership else None
     was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)
     if observed is None:
         return OwnershipState.MISSING if was_owned and claim and claim.intent is None else OwnershipState.ABSENT
     if proof == observed.uid(cluster_uid):
         return OwnershipState.OWNED
     # The provisioner recreates a missing role without notice. It creates a database only once.
-    if claim and requested and (claim.mark is not None or (was_owned and not observed.owner)):
+    if claim and requested and (claim.create_attempt is not None or (was_owned and not observed.owner)):
         return OwnershipState.CREATED
     return OwnershipState.REPLACED if was_owned else OwnershipState.FOREIGN

@@ -24,7 +24,7 @@ from freehold.postgres.sql.catalog import METRICS_ROLE
 
 def should_retain(policy: str | None, proof: OwnershipProof | None) -> bool:
     """Return True if a database is retained. An adopted database is dropped only with an explicit Delete policy."""
-    return policy == "Retain" or (policy is None and proof is not None and proof.how == "adopted")
+    return policy == "Retain" or (policy is None and proof is not None and proof.origin == "adopted")
 
 
 def roles_owned_by(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> frozenset[str]:

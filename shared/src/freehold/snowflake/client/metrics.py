@@ -46,7 +46,7 @@ _LOGIN_DURATION = Histogram(
     registry=REGISTRY,
 )
 SUPPRESSED_LOGINS = Counter(
-    "freehold_snowflake_logins_withheld",
+    "freehold_snowflake_logins_suppressed",
     "Log-ins that weren't tried since the same was refused before.",
     registry=REGISTRY,
 )
@@ -59,19 +59,21 @@ BREAKER_STATE = CallbackGauge(
     ["provider"],
 )
 RATE_LIMIT_DEMAND = CallbackGauge(
-    "freehold_snowflake_budget_demand", "Part of an account's budget that this process has wanted lately.", ["account"]
+    "freehold_snowflake_rate_limit_demand",
+    "Part of an account's budget that this process has wanted lately.",
+    ["account"],
 )
 RATE_LIMIT_SHARE = CallbackGauge(
-    "freehold_snowflake_budget_share", "Part of an account's budget that this process may use.", ["account"]
+    "freehold_snowflake_rate_limit_share", "Part of an account's budget that this process may use.", ["account"]
 )
 RATE_LIMIT_WAIT = Histogram(
-    "freehold_snowflake_budget_wait_seconds",
+    "freehold_snowflake_rate_limit_wait_seconds",
     "Time that a statement has waited for its turn in the budget of its account.",
     buckets=(0.01, 0.1, 0.5, 1, 5, 10, 30, 60, 300),
     registry=REGISTRY,
 )
 SHOW_CACHE_REQUESTS = Counter(
-    "freehold_snowflake_snapshot_requests",
+    "freehold_snowflake_show_cache_requests",
     "Looks at objects that a snapshot would do for: hit (there was one), joined (it was being read), read (it was read "
     "for this one) or single (the object was asked for alone, since few had asked for its scope, or Snowflake can't "
     "tell that as a whole).",
@@ -79,12 +81,12 @@ SHOW_CACHE_REQUESTS = Counter(
     registry=REGISTRY,
 )
 SHOW_CACHE_AGE = Histogram(
-    "freehold_snowflake_snapshot_age_seconds",
+    "freehold_snowflake_show_cache_age_seconds",
     "Age of a snapshot that was there when it was asked for.",
     buckets=(1, 5, 15, 30, 60, 150, 300, 600, 900),
     registry=REGISTRY,
 )
-SHOW_CACHE_ROWS = CallbackGauge("freehold_snowflake_snapshot_rows", "Rows that snapshots keep in memory.", [])
+SHOW_CACHE_ROWS = CallbackGauge("freehold_snowflake_show_cache_rows", "Rows that snapshots keep in memory.", [])
 
 
 @contextmanager

@@ -24,6 +24,10 @@ class ManagementPolicies(Model):
     """Action to take if the object was changed outside Freehold. correct reverts the change. detect-only only reports
     it.
     """
+    missing_policy: Literal["Stop", "Recreate"] | None = None
+    """Action to take if the object no longer exists. Defaults to Stop for objects that hold data and to Recreate for
+    all others.
+    """
     observe_only: bool = False
     """If true, the object is only observed. It is never claimed, created, altered or dropped."""
     create_or_alter: bool | None = None
@@ -44,10 +48,6 @@ class SnowflakeSpec(Model):
     deletion_policy: Literal["Delete", "Orphan"] | None = None
     """Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted object that holds
     data is dropped only if Delete is set explicitly.
-    """
-    vanished_policy: Literal["Stop", "Recreate"] | None = None
-    """Action to take if the object no longer exists. Defaults to Stop for objects that hold data and to Recreate for
-    all others.
     """
     paused: bool = False
     """If true, no statements are sent to Snowflake, including DROP."""

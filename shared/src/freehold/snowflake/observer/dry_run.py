@@ -66,8 +66,8 @@ async def dry_run(
         result = decide(subject, observed)
         return Plan(result, blocker=result) if isinstance(result, Blocked) else Plan(InSync())
     simulated, decision = simulate(subject, observed)
-    proof = simulated.claim.evidence if simulated.claim else None
-    plan = Plan(decision, proof if proof != subject.claim.evidence else None)
+    proof = simulated.claim.ownership if simulated.claim else None
+    plan = Plan(decision, proof if proof != subject.claim.ownership else None)
     blocker: Blocked | None = None
     match decision:
         case Blocked():

@@ -115,7 +115,7 @@ async def _is_granted_externally(
     if spec.management_policies.adoption_policy == "adopt" or (own_claim and has_pending_create(own_claim.spec)):
         return False
     observed = await observer.observe("shallow", not_before)
-    if observed is None or matches_ownership(own_claim.spec.evidence if own_claim else None, observer.kind, observed):
+    if observed is None or matches_ownership(own_claim.spec.ownership if own_claim else None, observer.kind, observed):
         return False
     if own_claim and observed.cached:
         # This result releases a claim, so confirm it with an uncached observation.

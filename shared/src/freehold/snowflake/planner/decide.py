@@ -57,14 +57,14 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     """Decide the next action for a resource. `observed` is None if Snowflake has not been queried yet."""
     if blocked := check_paused(subject.spec):
         return blocked
-    proof = subject.claim.evidence if subject.claim else None
+    proof = subject.claim.ownership if subject.claim else None
     observe_only = subject.spec.management_policies.observe_only
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
     if observed is None:
         # The first CREATE needs no observation, because it fails if the name is taken. After an earlier attempt the
         # object may exist. A binding must be observed because binding silently overwrites it.
-        attempted = subject.claim is not None and subject.claim.mark is not None
+        attempted = subject.claim is not None and subject.claim.create_attempt is not None
         return Observe() if proof or observe_only or attempted or subject.target.binding else Create()
     if observe_only:
         return _decide_observe_only(subject, observed)
@@ -135,7 +135,7 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
 
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
     """Return the external changes to an object that we own."""
-    proof = subject.claim.evidence if subject.claim else None
+    proof = subject.claim.ownership if subject.claim else None
     if not isinstance(observed, Observation) or observed.unreadable or not observed.has_created_on:
         return ()
     if not matches_ownership(proof, subject.kind, observed):
@@ -162,7 +162,7 @@ def _force_new_pending(subject: ReconcileInput) -> bool:
 
 
 def _force_new_applied(subject: ReconcileInput) -> bool:
-    proof = subject.claim.evidence if subject.claim else None
+    proof = subject.claim.ownership if subject.claim else None
     return proof is not None and proof.force_new == subject.spec_hash
 
 
@@ -198,12 +198,12 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
             return RecordOwnership("created")
         owner = f"role {observed.owner}" if observed.owner else "another role"
         return Blocked(
-            Reason.OWNED_BY_OTHER,
+            Reason.OWNED_BY_ANOTHER_ROLE,
             f"{subject} belongs to {owner}, not to {subject.role}: a future OWNERSHIP grant may have taken it at "
             f"birth, or somebody else has put it there. GRANT OWNERSHIP on it to role {subject.role}, or use another "
             "name",
         )
-    replaced = subject.claim is not None and subject.claim.evidence is not None
+    replaced = subject.claim is not None and subject.claim.ownership is not None
     if _should_adopt(subject) or _is_already_ours(subject, observed):
         if observed.unreadable:
             return _block_unreadable(subject, observed)
@@ -249,7 +249,7 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
             f"the name of {subject}{other_unique_fields}, is taken, a CREATE says, and {format_not_visible(subject)}. Choose others, or ask whose "
             f"they are; once they are free, set the annotation {RECONCILE_NOW} to any new value",
         )
-    if _should_adopt(subject) or (claim and (claim.evidence or has_pending_create(claim))):
+    if _should_adopt(subject) or (claim and (claim.ownership or has_pending_create(claim))):
         return Blocked(
             Reason.NOT_VISIBLE,
             f"{format_not_visible(subject)}, but it exists: a CREATE says so. {visibility_hint(subject)}",
@@ -267,12 +267,12 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
         # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
         # deleted and created again.
         return Create()
-    should_stop = spec.vanished_policy == "Stop" or (
-        spec.vanished_policy is None and (subject.kind.holds_data or policies.drift_policy == "detect-only")
+    should_stop = policies.missing_policy == "Stop" or (
+        policies.missing_policy is None and (subject.kind.holds_data or policies.drift_policy == "detect-only")
     )
     if not should_stop:
         return Create()
-    recreate_hint = "set vanishedPolicy to Recreate to have it made anew"
+    recreate_hint = "set managementPolicies.missingPolicy to Recreate to have it made anew"
     if observed is Absence.PROVED:
         undrop = (
             f"UNDROP {subject.kind.object_type} {subject.target.name} may bring it back, or "
@@ -280,7 +280,7 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
             else ""
         )
         message = f"{subject} has disappeared from Snowflake: {undrop}{recreate_hint}"
-        return Blocked(Reason.VANISHED, message, condition="DriftDetected")
+        return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message, condition="DriftDetected")
     return Blocked(
         Reason.NOT_VISIBLE,
         f"{format_not_visible(subject)}: it may be gone. {visibility_hint(subject)}, or {recreate_hint}",
@@ -290,7 +290,7 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
 def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the binding currently points to our role, which may therefore replace it."""
     policies = subject.spec.management_policies
-    if subject.claim and subject.claim.evidence and policies.drift_policy == "detect-only":
+    if subject.claim and subject.claim.ownership and policies.drift_policy == "detect-only":
         # It was transferred back to us externally, which is drift.
         return False
     return subject.kind.is_already_ours(observed.row, subject.role)
@@ -298,6 +298,6 @@ def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
 
 def _should_adopt(subject: ReconcileInput) -> bool:
     # A built-in name is adopted only once. An object that replaced ours is foreign, regardless of its name.
-    owned = subject.claim is not None and subject.claim.evidence is not None
+    owned = subject.claim is not None and subject.claim.ownership is not None
     is_builtin = not subject.kind.adoption.builtin_names.isdisjoint(subject.target.parts[-1:]) and not owned
     return is_builtin or subject.spec.management_policies.adoption_policy == "adopt"

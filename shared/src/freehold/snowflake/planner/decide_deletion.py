@@ -59,7 +59,7 @@ def decide_deletion(
     longer exist. `observed` is None if Snowflake has not been queried yet.
     """
     claim, spec = subject.claim, subject.spec
-    if claim is None or (claim.evidence is None and not has_pending_create(claim)):
+    if claim is None or (claim.ownership is None and not has_pending_create(claim)):
         return Release(False, f"{subject} was never Freehold's: nothing is dropped")
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
@@ -87,7 +87,7 @@ def _decide_drop(
     if isinstance(observed, Observation):
         if subject.kind.reverts_on_delete(subject.spec) and subject.kind.is_already_ours(observed.row, subject.role):
             return Release(False, f"{subject} is role {subject.role}'s already")
-        if matches_ownership(claim.evidence, subject.kind, observed):
+        if matches_ownership(claim.ownership, subject.kind, observed):
             reason = subject.kind.drop.veto and subject.kind.drop.veto(observed)
             return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
         if matches_pending_create(subject, observed) and is_owned_by_role(subject, observed):
@@ -210,7 +210,7 @@ def retention_reason(subject: ReconcileInput) -> str | None:
         return "deletionPolicy isn't set, and the ProviderConfig's deletion.default is Orphan"
     if spec.management_policies.observe_only:
         return "it is only observed"
-    adopted = claim is not None and claim.evidence is not None and claim.evidence.how == "adopted"
+    adopted = claim is not None and claim.ownership is not None and claim.ownership.origin == "adopted"
     if adopted and subject.kind.holds_data and spec.deletion_policy is None:
         return "it was adopted and holds data, and deletionPolicy: Delete isn't written out"
     return None

@@ -39,9 +39,9 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
         return simulate(replace(subject, claim=claim.model_copy(update={"intent": None})), observed)
     if isinstance(decision, RecordOwnership) and claim is not None and isinstance(observed, Observation):
         proof = OwnershipProof(
-            how=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
+            origin=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
         )
-        owned_claim = claim.model_copy(update={"evidence": proof, "mark": None, "intent": None})
+        owned_claim = claim.model_copy(update={"ownership": proof, "create_attempt": None, "intent": None})
         # As in a real reconcile, no diff counts as drift right after adoption.
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
         return simulate(replace(subject, claim=owned_claim, changed=all_fields, unsent=all_fields), observed)

@@ -215,11 +215,11 @@ def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observ
     """Return True if the proof of ownership matches the observed object instance or binding value."""
     if proof is None or proof.created_on != observed.created_on:
         return False
-    return proof.holds is None or hashes.observed_value_hash(kind, observed) in proof.holds
+    return proof.value_hashes is None or hashes.observed_value_hash(kind, observed) in proof.value_hashes
 
 
 def has_pending_create(claim: ClaimSpec) -> bool:
-    return claim.mark is not None and claim.mark.since is not None
+    return claim.create_attempt is not None and claim.create_attempt.pending_since is not None
 
 
 def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bool:
@@ -227,14 +227,14 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
 
     An object that could not be adopted, such as one of another kind, does not qualify.
     """
-    attempt, kind = subject.claim.mark if subject.claim else None, subject.kind
-    if attempt is None or attempt.since is None:
+    attempt, kind = subject.claim.create_attempt if subject.claim else None, subject.kind
+    if attempt is None or attempt.pending_since is None:
         return False
     if value_hash := hashes.observed_value_hash(kind, observed):
         # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
-        return value_hash in (attempt.holds or ())
-    after_deadline = attempt.until is not None and observed.created_on > attempt.until
-    return observed.created_on >= attempt.since and not after_deadline and kind.adoption.check(observed) is None
+        return value_hash in (attempt.value_hashes or ())
+    after_deadline = attempt.deadline is not None and observed.created_on > attempt.deadline
+    return observed.created_on >= attempt.pending_since and not after_deadline and kind.adoption.check(observed) is None
 
 
 def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:

@@ -167,7 +167,7 @@ class ProviderConfigSpec(Model):
     """Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces."""
     proxy: Proxy | None = None
     """HTTP proxy for connections to Snowflake and the OAuth token endpoint."""
-    budget: RateLimitSettings | None = None
+    rate_limit: RateLimitSettings | None = None
     """Rate limits for SQL statements."""
     deletion: DeletionSettings | None = None
     """Default deletion policy and deletion limits."""

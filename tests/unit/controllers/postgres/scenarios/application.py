@@ -87,6 +87,4 @@ class Application:
 
 def _format_claim(claim: Object) -> str:
     spec = claim.spec
-    return (
-        f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {spec.get('evidence', {}).get('how')}"
-    )
+    return f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {spec.get('ownership', {}).get('origin')}"

@@ -62,14 +62,14 @@ async def _start_scenario(scenario: str) -> PostgresWorld:
 def _final_state(world: PostgresWorld) -> object:
     """Return the final state without UIDs, for comparison between runs."""
     children = {name: world.get(CHILDREN[name], name) for name in uids(world)}
-    proofs = [each.spec["evidence"] for each in world.api.all(CLAIM.path)]
+    proofs = [each.spec["ownership"] for each in world.api.all(CLAIM.path)]
     return {
         "ready": world.find() and world.condition("Ready"),
         "specs": {name: (each.spec, each.annotations) for name, each in children.items()},
         "owners": {
             name: [owner["kind"] for owner in each.metadata["ownerReferences"]] for name, each in children.items()
         },
-        "proofs": [(each["how"], each["uid"] == children[CLUSTER].uid) for each in proofs],
+        "proofs": [(each["origin"], each["uid"] == children[CLUSTER].uid) for each in proofs],
         "create and delete": sorted(write[:2] for write in world.api.writes if write[0] in ("create", "delete")),
         "warnings": world.warnings,
     }

@@ -38,7 +38,7 @@ async def test_foreign_child_is_untouched_and_replaced_after_its_deletion(world:
     foreign = world.api.put(CHILDREN[name], name, NAMESPACE, spec={"instances": 1}, status={"instances": 1})
     declare_full_cluster(world)
     await world.run(20)
-    assert world.condition("Ready").startswith("False OwnedByOther")
+    assert world.condition("Ready").startswith("False OwnershipConflict")
     assert world.get(CHILDREN[name], name) == foreign
     world.delete(CHILDREN[name], name)
     await world.run()

@@ -98,7 +98,7 @@ async def test_object_managed_directly_through_cnpg_is_not_adopted(running: Post
     before = app.footprint()
     app.declare(adoptionPolicy="adopt", deletionPolicy="Delete")
     await running.run(SETTLE_SECONDS)
-    assert app.condition().startswith("False OwnedByOther")
+    assert app.condition().startswith("False OwnershipConflict")
     await app.delete_and_wait()
     assert app.footprint() == before
 
@@ -138,7 +138,7 @@ async def test_missing_database_is_not_recreated_empty(app: Application) -> None
     del app.world.instance().databases["kv"]
     app.declare(extensions=["pgcrypto"])
     await app.world.run(SETTLE_SECONDS)
-    assert app.condition().startswith("False Vanished")
+    assert app.condition().startswith("False ExternalObjectMissing")
     assert "kv" not in app.world.instance().databases
     await app.delete_and_wait()
     assert app.footprint() == []
@@ -262,7 +262,7 @@ async def test_database_is_transferred_without_being_dropped(app: Application) -
     app.annotate(TRANSFER_ANNOTATION, "dbs/heir")
     target.declare()
     await app.world.run(0)
-    assert target.condition().startswith("False AwaitingHandOver")
+    assert target.condition().startswith("False TransferPending")
     await app.delete_and_wait()
     assert (target.ready, target.can_log_in()) == (True, True)
     assert app.world.instance().databases["kv"].oid == oid
@@ -322,7 +322,7 @@ async def test_cluster_deletion_removes_only_claims_on_its_own_data(app: Applica
     await app.provision(deletionPolicy="Retain")
     await app.delete_and_wait()
     other_claims = [each for each in world.api.all(CLAIM.path) if each.spec["holder"]["name"] in ("billing", "other")]
-    assert [bool(each.spec.get("evidence")) for each in other_claims] == [True] * 4
+    assert [bool(each.spec.get("ownership")) for each in other_claims] == [True] * 4
     world.declare(clusterDeletionPolicy="Delete")
     world.delete()
     await world.run(SETTLE_SECONDS)

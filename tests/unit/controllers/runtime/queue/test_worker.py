@@ -13,7 +13,7 @@ from freehold.base.backoff import Backoff
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import Key
 from freehold_controllers.runtime.fair_queue import FairQueue, Priority, WorkerLimits
-from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError, run_workers
 from freehold_controllers.runtime.workqueue import RETRY_BACKOFF, WorkQueue
 

@@ -318,9 +318,9 @@ async def test_queue_age_is_age_of_oldest_ready_key(queue: WorkQueue, clock: Man
     queue.add(B)
     queue.add(A)
     clock.now = 7
-    assert REGISTRY.get_sample_value("freehold_queue_age_seconds") == 7
+    assert REGISTRY.get_sample_value("freehold_workqueue_oldest_item_age_seconds") == 7
     await take_ready(queue)
-    assert REGISTRY.get_sample_value("freehold_queue_age_seconds") == 0
+    assert REGISTRY.get_sample_value("freehold_workqueue_oldest_item_age_seconds") == 0
 
 
 @pytest.mark.parametrize(("resync", "window"), [(300, 1000 / INITIAL_SYNC_KEYS_PER_SECOND), (4, 4)])

@@ -17,7 +17,7 @@ from freehold.kube.objects import Object, Page
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.sharding.membership import Replica as Member
-from freehold_controllers.runtime.sharding.partitions import NotActive
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
 from tests.harness.fakes.memory_kube import MemoryKube, StorageKey
 

@@ -57,7 +57,7 @@ async def test_crash_never_sends_statement_twice(at: int, done: bool) -> None:
     if env.condition()[1] == "OutcomeUnknown":
         (claim,) = env.claims
         assert claim.progress
-        assert claim.progress.sent
+        assert claim.progress.in_flight
     else:
         assert env.snowflake.ran == [INSERT, SECOND]
 
@@ -207,7 +207,9 @@ async def test_drift_is_only_reported_without_update() -> None:
     assert env.snowflake.ran == [INSERT]
 
 
-@pytest.mark.parametrize(("policy", "ran"), [({}, 1), ({"idempotent": True}, 2), ({"vanishedPolicy": "Recreate"}, 2)])
+@pytest.mark.parametrize(
+    ("policy", "ran"), [({}, 1), ({"idempotent": True}, 2), ({"managementPolicies": {"missingPolicy": "Recreate"}}, 2)]
+)
 async def test_missing_effect_is_recreated_only_if_allowed(policy: dict[str, Any], ran: int) -> None:
     env = SqlStatementEnv(observe=OBSERVE, **policy)
     exists = True
@@ -218,7 +220,7 @@ async def test_missing_effect_is_recreated_only_if_allowed(policy: dict[str, Any
     env.snowflake.query_rows = lambda: ({"a": 1},) if len(env.snowflake.ran) > run_count else ()
     await env.settle()
     assert len(env.snowflake.ran) == ran
-    assert env.condition()[1] == ("Available" if ran == 2 else "Vanished")
+    assert env.condition()[1] == ("Available" if ran == 2 else "ExternalObjectMissing")
 
 
 async def test_deletion_runs_revert() -> None:

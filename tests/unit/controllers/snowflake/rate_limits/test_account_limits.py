@@ -32,7 +32,7 @@ def config(name: str, account: str | None, rate: int | None = None) -> Object:
             "apiVersion": PROVIDER_CONFIG.path.api_version,
             "kind": PROVIDER_CONFIG.kind,
             "metadata": {"name": name, "namespace": "team"},
-            "spec": {"budget": rate_limit} if rate_limit else {},
+            "spec": {"rateLimit": rate_limit} if rate_limit else {},
             "status": {"account": {"key": account}} if account else {},
         }
     )

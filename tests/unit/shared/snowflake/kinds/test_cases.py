@@ -160,17 +160,17 @@ def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
     value_hashes = [value_hash] if (value_hash := hashes.desired_value_hash(kind, last)) else None
     earlier = CREATED_ON - timedelta(seconds=1)
     proof = OwnershipProof(
-        how="created",
+        origin="created",
         created_on=NO_TIMESTAMP if value_hashes else CREATED_ON,
         role="FREEHOLD",
         time=CREATED_ON,
-        holds=value_hashes,
+        value_hashes=value_hashes,
     )
     updates: tuple[dict[str, object], ...] = (
         {},
-        {"evidence": proof},
-        {"evidence": proof.model_copy(update={"created_on": earlier})},
-        {"mark": CreateAttempt(attempt=1, since=earlier, outcome="sent", holds=value_hashes)},
+        {"ownership": proof},
+        {"ownership": proof.model_copy(update={"created_on": earlier})},
+        {"createAttempt": CreateAttempt(attempt=1, pending_since=earlier, outcome="sent", value_hashes=value_hashes)},
     )
     identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
     holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")

@@ -179,7 +179,7 @@ def decide_owned(kind: Kind, **fields: object) -> object:
     claim = ClaimSpec(
         identity=ClaimedIdentity(account=Account(key="R.A", name="O.A"), namespace_class="FEED", fqn='"D"."S"."F"'),
         holder=Holder(group="snowflake.freehold.dev", kind="Feed", namespace="n", name="f", uid="u"),
-        evidence=OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON),
+        ownership=OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON),
     )
     return decide(ReconcileInput(kind, feed_spec(**fields), TARGET, claim, "R"), Observation(ROW))
 

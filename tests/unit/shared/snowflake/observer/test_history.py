@@ -16,7 +16,7 @@ from freehold.snowflake.observer.observer import was_dropped
 
 CREATED_ON = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
-PROOF = OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
+PROOF = OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
 NOT_AUTHORIZED = SnowflakeError("does not exist or not authorized", number=2003, sqlstate="02000")
 CONNECTION_ERROR = SnowflakeError("no", number=253003, sqlstate="08001")
 

@@ -52,16 +52,20 @@ BEFORE, AFTER = CREATED_ON - timedelta(seconds=5), CREATED_ON + timedelta(second
 
 NO_CLAIM = None
 CLAIM_ONLY: dict[str, Any] = {}
-CREATED = {"evidence": OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
-ADOPTED = {"evidence": OwnershipProof(how="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
-OLD = {"evidence": OwnershipProof(how="created", created_on=BEFORE, role="R", time=BEFORE)}
-UNKNOWN = {"mark": CreateAttempt(attempt=1, since=CREATED_ON, outcome="sent")}
-UNKNOWN_LATER = {"mark": CreateAttempt(attempt=1, since=AFTER, outcome="sent")}
-EXPIRED_ATTEMPT = {"mark": CreateAttempt(attempt=1, since=BEFORE, until=BEFORE + timedelta(seconds=1), outcome="sent")}
-REFUSED = {"mark": CreateAttempt(attempt=1, outcome="refused")}
+CREATED = {"ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
+ADOPTED = {"ownership": OwnershipProof(origin="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
+OLD = {"ownership": OwnershipProof(origin="created", created_on=BEFORE, role="R", time=BEFORE)}
+UNKNOWN = {"createAttempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")}
+UNKNOWN_LATER = {"createAttempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="sent")}
+EXPIRED_ATTEMPT = {
+    "createAttempt": CreateAttempt(
+        attempt=1, pending_since=BEFORE, deadline=BEFORE + timedelta(seconds=1), outcome="sent"
+    )
+}
+REFUSED = {"createAttempt": CreateAttempt(attempt=1, outcome="refused")}
 INTENT = Intent(statement="RECREATE", created_on=CREATED_ON)
 WITH_RECREATE_INTENT = {**CREATED, "intent": INTENT}
-RECREATED = {**OLD, "mark": CreateAttempt(attempt=2, since=CREATED_ON, outcome="sent")}
+RECREATED = {**OLD, "createAttempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent")}
 
 ADOPT = {"management_policies": {"adoption_policy": "adopt"}}
 DETECT = {"management_policies": {"drift_policy": "detect-only"}}
@@ -69,8 +73,8 @@ OBSERVE = {"management_policies": {"observe_only": True}}
 PAUSED = {"paused": True}
 DELETE = {"deletion_policy": "Delete"}
 ORPHAN = {"deletion_policy": "Orphan"}
-RECREATE = {"vanished_policy": "Recreate"}
-STOP_IF_MISSING = {"vanished_policy": "Stop"}
+RECREATE = {"management_policies": {"missing_policy": "Recreate"}}
+STOP_IF_MISSING = {"management_policies": {"missing_policy": "Stop"}}
 COMMENT = frozenset({"comment"})
 NONE = frozenset[str]()
 TRANSIENT_FIELD = frozenset({"transient"})
@@ -165,8 +169,8 @@ DECISIONS = [
         IMPORTED,
         Reason.RESOURCE_ALREADY_EXISTS,
     ),
-    ("no owner shown: ownership is not proved", "Database", {}, UNKNOWN, observed(None), Reason.OWNED_BY_OTHER),
-    ("created during the attempt by another role", "Database", {}, UNKNOWN, FOREIGN, Reason.OWNED_BY_OTHER),
+    ("no owner shown: ownership is not proved", "Database", {}, UNKNOWN, observed(None), Reason.OWNED_BY_ANOTHER_ROLE),
+    ("created during the attempt by another role", "Database", {}, UNKNOWN, FOREIGN, Reason.OWNED_BY_ANOTHER_ROLE),
     (
         "created before the unknown attempt: foreign",
         "Database",
@@ -202,12 +206,26 @@ DECISIONS = [
         OBSERVED,
         Reason.REPLACED,
     ),
-    ("missing data is not recreated", "Database", {}, CREATED, ABSENT, Reason.VANISHED),
+    ("missing data is not recreated", "Database", {}, CREATED, ABSENT, Reason.EXTERNAL_OBJECT_MISSING),
     ("invisible data is not recreated", "Database", {}, CREATED, NOT_VISIBLE, Reason.NOT_VISIBLE),
     ("data is recreated by policy", "Database", RECREATE, CREATED, ABSENT, Create),
     ("missing warehouse is recreated", "Warehouse", {}, CREATED, NOT_VISIBLE, Create),
-    ("warehouse is not recreated with policy Stop", "Warehouse", STOP_IF_MISSING, CREATED, ABSENT, Reason.VANISHED),
-    ("warehouse is not recreated with detect-only", "Warehouse", DETECT, CREATED, ABSENT, Reason.VANISHED),
+    (
+        "warehouse is not recreated with policy Stop",
+        "Warehouse",
+        STOP_IF_MISSING,
+        CREATED,
+        ABSENT,
+        Reason.EXTERNAL_OBJECT_MISSING,
+    ),
+    (
+        "warehouse is not recreated with detect-only",
+        "Warehouse",
+        DETECT,
+        CREATED,
+        ABSENT,
+        Reason.EXTERNAL_OBJECT_MISSING,
+    ),
     ("recreation finds an invisible object", "Warehouse", {}, CREATED, NAME_TAKEN, Reason.NOT_VISIBLE),
     ("observe-only observes", "Database", OBSERVE, NO_CLAIM, None, Observe),
     ("observe-only accepts the observed state", "Database", {"comment": "a", **OBSERVE}, NO_CLAIM, COMMENTED, InSync),
@@ -304,7 +322,7 @@ def test_deletion_waits_for_managed_children() -> None:
 
 
 FORCE_NEW_DONE = {
-    "evidence": OwnershipProof(how="created", created_on=CREATED_ON, role="R", time=CREATED_ON, force_new="hash")
+    "ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON, force_new="hash")
 }
 
 KIND_WITH_HEALTH_CHECK = replace(
@@ -516,7 +534,7 @@ def test_deletion_waits_for_transfer_target(spec: dict[str, Any], state: Any) ->
     assert isinstance(blocked, Blocked)
     assert (blocked.reason, blocked.retryable) == (Reason.DELETE_BLOCKED, True)
     assert "Database m/y" in blocked.message
-    assert "freehold.dev/hand-over-to" in blocked.message
+    assert "freehold.dev/transfer-to" in blocked.message
 
 
 def test_abandon_does_not_wait_for_transfer_target() -> None:
@@ -631,7 +649,7 @@ def ownership(binding: Binding, evidence: OwnershipProof | None = None, **polici
     )
     identity = ClaimedIdentity(account=Account(key="R.A", name="O.A"), namespace_class="GRANT", fqn=str(binding))
     holder = Holder(group="snowflake.freehold.dev", kind=OWNERSHIP.name, namespace="n", name="x", uid="u")
-    claim = ClaimSpec(identity=identity, holder=holder, evidence=evidence)
+    claim = ClaimSpec(identity=identity, holder=holder, ownership=evidence)
     return ReconcileInput(OWNERSHIP, spec, OWNERSHIP.target_for(binding), claim, "R")
 
 
@@ -644,11 +662,11 @@ def owned_by(role: str) -> Observation:
 def ownership_proof(*roles: str) -> OwnershipProof:
     """Return proof of ownership that records these roles as owners set by Freehold."""
     hashes = [value_hash for role in roles if (value_hash := observed_value_hash(OWNERSHIP, owned_by(role)))]
-    return OwnershipProof(how="adopted", created_on=NO_TIMESTAMP, role="R", time=CREATED_ON, holds=hashes)
+    return OwnershipProof(origin="adopted", created_on=NO_TIMESTAMP, role="R", time=CREATED_ON, value_hashes=hashes)
 
 
 @pytest.mark.parametrize(
-    ("evidence", "owner", "policies", "expected"),
+    ("ownership", "owner", "policies", "expected"),
     [
         (None, "R", {}, RecordOwnership("adopted")),
         (None, "OTHER", {}, Reason.RESOURCE_ALREADY_EXISTS),

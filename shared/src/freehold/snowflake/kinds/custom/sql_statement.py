@@ -100,7 +100,7 @@ class SQLStatementSpec(SnowflakeSpec):
     """
     idempotent: bool = False
     """Declares that the statements are safe to run more than once. Freehold then reruns them if their outcome is
-    unknown, and reruns them if their effect disappears even when vanishedPolicy does not ask for it.
+    unknown, and reruns them if their effect disappears even when missingPolicy does not ask for it.
     """
     dangerous_allow_destructive: bool = False
     """Allows destructive statements in `execute` and `update`: DROP, TRUNCATE, DELETE, REMOVE, CREATE OR REPLACE,

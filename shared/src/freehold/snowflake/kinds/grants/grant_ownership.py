@@ -279,7 +279,7 @@ def _new_owner(spec: GrantOwnershipSpec) -> str | None:
 def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
     if spec.future is not None:
         return (
-            "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByOther",
+            "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByAnotherRole",
             *_privileges.future_grant_warnings(spec.future),
         )
     object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""

@@ -99,7 +99,7 @@ async def test_later_resource_for_same_grants_conflicts(rig: ReconcilerRig, spec
 
 
 async def test_claims_are_transferred_without_a_statement(rig: ReconcilerRig, granted: Key) -> None:
-    rig.stored(granted)["metadata"]["annotations"] = {"freehold.dev/hand-over-to": "n/heir"}
+    rig.stored(granted)["metadata"]["annotations"] = {"freehold.dev/transfer-to": "n/heir"}
     target = rig.apply(KIND, "heir", READS)
     assert (await rig.reconcile(target, rig.delete(granted), target), rig.stored(granted)) == ([], {})
     assert sorted(await rig.reconcile(rig.delete(target))) == revokes("AB")

@@ -38,9 +38,9 @@ async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
         assert env.snowflake.rows["W"]["comment"] == "ours"
         (claim,) = env.claims
         created_on = env.snowflake.rows["W"]["created_on"]
-        assert claim["evidence"]["how"] == "created"
-        assert datetime.fromisoformat(claim["evidence"]["createdOn"]) == created_on
-        assert claim["mark"]["outcome"] == "done"
+        assert claim["ownership"]["origin"] == "created"
+        assert datetime.fromisoformat(claim["ownership"]["createdOn"]) == created_on
+        assert claim["createAttempt"]["outcome"] == "done"
 
     assert await crash_at_each_request(scenario, done=done) > 10
 
@@ -100,7 +100,7 @@ async def test_deletion_after_interrupted_create_leaves_nothing_behind(done: boo
         env.delete()
         await env.settle()
         assert not env.snowflake.rows
-        assert not [claim for claim in env.claims if "evidence" in claim or "mark" in claim]
+        assert not [claim for claim in env.claims if "ownership" in claim or "createAttempt" in claim]
 
     assert await crash_at_each_request(scenario, done=done) > 10
 
@@ -112,7 +112,7 @@ async def test_object_given_to_another_role_on_create_is_not_created_again() -> 
     await reconciler(env.key)
     claim = copy.deepcopy(env.claims)
     await reconciler(env.key)
-    assert env.reason == "OwnedByOther"
+    assert env.reason == "OwnedByAnotherRole"
     assert env.results("CREATE") == ["ok"]
     assert env.claims == claim
 
@@ -124,14 +124,14 @@ async def test_rejected_create_does_not_prove_ownership_of_later_object() -> Non
     env.snowflake.add_object("W", "recreated by the same role")
     await env.settle()
     assert env.reason == "ResourceAlreadyExists"
-    assert "evidence" not in env.claims[0]
+    assert "ownership" not in env.claims[0]
 
 
 async def test_non_converging_value_is_sent_three_times() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False))
     await env.settle()
     env.snowflake.add_object("W", "theirs")
-    env.snowflake.rows["W"]["created_on"] = datetime.fromisoformat(env.claims[0]["evidence"]["createdOn"])
+    env.snowflake.rows["W"]["created_on"] = datetime.fromisoformat(env.claims[0]["ownership"]["createdOn"])
 
     class ReadOnlyRow(dict[str, object]):
         def __setitem__(self, key: str, value: object) -> None:
@@ -194,10 +194,10 @@ async def test_object_is_owned_after_ambiguous_create_error(number: int) -> None
     env.snowflake.before = answer
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
-    assert env.claims[0]["mark"]["outcome"] == "sent"
+    assert env.claims[0]["createAttempt"]["outcome"] == "sent"
     await env.settle()
     assert env.reason == "Available"
-    assert env.claims[0]["evidence"]["how"] == "created"
+    assert env.claims[0]["ownership"]["origin"] == "created"
 
 
 @pytest.mark.parametrize("successor", [None, "theirs"])

@@ -36,7 +36,7 @@ async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> N
         assert env.results("DROP").count("ok") == 1
         assert env.results("CREATE").count("ok") == 2
         (claim,) = env.claims
-        assert claim["evidence"]["forceNew"] == spec_hash
+        assert claim["ownership"]["forceNew"] == spec_hash
         assert "intent" not in claim
 
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
@@ -205,7 +205,7 @@ async def test_used_force_new_does_not_recreate_adopted_replacement(env: Reconci
     spec = env.kube.objects[env.store_key]["spec"]
     spec |= {"deletionPolicy": "Delete", "managementPolicies": {"adoptionPolicy": "adopt"}}
     await env.settle()
-    assert env.claims[0]["evidence"]["how"] == "adopted"
+    assert env.claims[0]["ownership"]["origin"] == "adopted"
     assert env.results("DROP") == ["ok"]
     assert env.reason == "ImmutableField"
     assert "has had its effect" in env.message

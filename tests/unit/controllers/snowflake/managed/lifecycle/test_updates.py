@@ -95,8 +95,8 @@ async def test_missing_warehouse_is_recreated_or_reported(policies: dict[str, ob
     del env.snowflake.rows["W"]
     await env.settle()
     if policies:
-        assert env.reason == "Vanished"
-        assert env.conditions["DriftDetected"]["reason"] == "Vanished"
+        assert env.reason == "ExternalObjectMissing"
+        assert env.conditions["DriftDetected"]["reason"] == "ExternalObjectMissing"
         assert not env.snowflake.rows
     else:
         assert env.reason == "Available"

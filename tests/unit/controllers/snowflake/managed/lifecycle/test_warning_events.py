@@ -39,7 +39,7 @@ async def test_dropping_sequence_used_by_table_warns(
     await rig.reconcile(sequence, table)
     rig.stored(table)["status"]["account"] = account
     assert await rig.reconcile(rig.delete(sequence)) == ['DROP SEQUENCE "D"."PUBLIC"."IDS"']
-    assert ("StillNamed" in dict(rig.events), rig.stored(sequence)) == (warned, {})
+    assert ("DanglingReference" in dict(rig.events), rig.stored(sequence)) == (warned, {})
 
 
 @pytest.mark.parametrize(("role", "owner", "warnings"), [("R", "HEIR", 1), ("R", "R", 0), (None, "HEIR", 0)])
@@ -51,4 +51,4 @@ async def test_ownership_transfer_away_from_use_role_warns_once(
     transfer = rig.apply("GrantOwnership", "ids", spec)
     await rig.reconcile(sequence, transfer, transfer)
     assert not rig.sync_error(transfer)
-    assert [reason for reason, _ in rig.events].count("OwnersDisagree") == warnings
+    assert [reason for reason, _ in rig.events].count("OwnerMismatch") == warnings

@@ -21,7 +21,7 @@ from freehold_controllers.snowflake.managed.external import ExternalClient
 from tests.harness.fakes.reconciler import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
 
 WAREHOUSE = KINDS["Warehouse"]
-PROOF = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
+PROOF = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
 
 
 @pytest.mark.parametrize(("shown", "expected"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])

@@ -152,7 +152,7 @@ async def test_stale_observe_only_spec_does_not_release_claim(env: ReconcilerEnv
     controller = StaleController(env)
     edit_spec(env, managementPolicies={})
     await controller.reconcile()
-    assert env.claims[0]["evidence"]["how"] == "created"
+    assert env.claims[0]["ownership"]["origin"] == "created"
 
 
 async def test_deleted_resource_in_cache_creates_no_claim(env: ReconcilerEnv) -> None:

@@ -61,20 +61,20 @@ def observed(policy: str, level: str = "USER") -> Observation | Absence:
 def owned_claim(*policies: str) -> ClaimSpec:
     """Return a claim that records these policies as bound by Freehold, in order."""
     hashes = [value_hash(each) for each in policies]
-    evidence = OwnershipProof(how="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, holds=hashes)
-    return NEW_CLAIM.model_copy(update={"evidence": evidence})
+    evidence = OwnershipProof(origin="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, value_hashes=hashes)
+    return NEW_CLAIM.model_copy(update={"ownership": evidence})
 
 
 def attempted_claim(*policies: str) -> ClaimSpec:
     """Return a claim with attempts of unknown outcome to bind these policies."""
     mark = CreateAttempt(
         attempt=1,
-        since=EARLY,
-        until=EARLY + ATTEMPT_WINDOW,
+        pending_since=EARLY,
+        deadline=EARLY + ATTEMPT_WINDOW,
         outcome="sent",
-        holds=[value_hash(each) for each in policies],
+        value_hashes=[value_hash(each) for each in policies],
     )
-    return NEW_CLAIM.model_copy(update={"mark": mark})
+    return NEW_CLAIM.model_copy(update={"createAttempt": mark})
 
 
 def reconcile_input(
@@ -155,10 +155,10 @@ def test_desired_and_observed_value_hashes_match() -> None:
 async def test_claim_records_values_of_create_attempts(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW, "a")
     await claim_handle.begin_attempt(EARLY + timedelta(minutes=1), ATTEMPT_WINDOW, "b")
-    assert claim_handle.spec.mark is not None
-    assert claim_handle.spec.mark.holds == ["a", "b"]
+    assert claim_handle.spec.create_attempt is not None
+    assert claim_handle.spec.create_attempt.value_hashes == ["a", "b"]
     await claim_handle.record_failed_attempt(None)
-    assert claim_handle.spec.mark.holds is None
+    assert claim_handle.spec.create_attempt.value_hashes is None
 
 
 async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHandle) -> None:
@@ -166,13 +166,13 @@ async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHand
     assert isinstance(observation, Observation)
     await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
-    assert claim_handle.spec.evidence is not None
-    assert claim_handle.spec.evidence.holds == ["a", "b"]
+    assert claim_handle.spec.ownership is not None
+    assert claim_handle.spec.ownership.value_hashes == ["a", "b"]
     before = claim_handle.spec
     await claim_handle.begin_rebind("a", "b")
     assert claim_handle.spec is before
     await claim_handle.begin_rebind("b", "c")
-    assert claim_handle.spec.evidence.holds == ["b", "c"]
+    assert claim_handle.spec.ownership.value_hashes == ["b", "c"]
 
 
 @pytest.mark.parametrize("hashes", ["a", "b"], ids=["refused", "executed"])
@@ -182,8 +182,8 @@ async def test_only_current_value_is_owned_after_rebind(claim_handle: ClaimHandl
     await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
     await claim_handle.finish_rebind(hashes)
-    assert claim_handle.spec.evidence is not None
-    assert claim_handle.spec.evidence.holds == [hashes]
+    assert claim_handle.spec.ownership is not None
+    assert claim_handle.spec.ownership.value_hashes == [hashes]
     before = claim_handle.spec
     await claim_handle.finish_rebind(hashes)
     await claim_handle.finish_rebind("theirs")

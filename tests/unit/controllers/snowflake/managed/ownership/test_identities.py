@@ -23,7 +23,7 @@ from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 from tests.harness.fakes.stub_kinds import ALL_KINDS, GRANT, OWNERSHIP, ROLE_ASSIGNMENT, TABLE
 
 NOON = datetime(2026, 11, 30, 12, tzinfo=UTC)
-PROOF = OwnershipProof(how="created", created_on=NOON, role="R", time=NOON)
+PROOF = OwnershipProof(origin="created", created_on=NOON, role="R", time=NOON)
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Grant", namespace="n", name="g", uid="u")
 SELECT, INSERT = (
     Identity("R.A", "GRANT", grant(privilege, object_part("TABLE", "D", "S", "T"), object_part("ROLE", "READER")))
@@ -40,28 +40,28 @@ def claim(identity: Identity, **parts: Any) -> Claim:
 
 STALE_CLAIM_CASES = [
     # id, claims, desired identities, expected stale claims (idle, bound, pinned)
-    ("all claims are desired", [claim(SELECT), claim(INSERT, evidence=PROOF)], [SELECT, INSERT], ((), (), ())),
+    ("all claims are desired", [claim(SELECT), claim(INSERT, ownership=PROOF)], [SELECT, INSERT], ((), (), ())),
     ("binding never bound", [claim(INSERT)], [SELECT], ((INSERT,), (), ())),
-    ("bound binding", [claim(INSERT, evidence=PROOF)], [SELECT], ((), (INSERT,), ())),
+    ("bound binding", [claim(INSERT, ownership=PROOF)], [SELECT], ((), (INSERT,), ())),
     (
         "possibly bound binding",
-        [claim(INSERT, mark=CreateAttempt(attempt=1, since=NOON, outcome="sent"))],
+        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, pending_since=NOON, outcome="sent"))],
         [SELECT],
         ((), (INSERT,), ()),
     ),
     (
         "rejected binding",
-        [claim(INSERT, mark=CreateAttempt(attempt=1, outcome="refused"))],
+        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, outcome="refused"))],
         [SELECT],
         ((INSERT,), (), ()),
     ),
     (
         "binding on another object",
-        [claim(SELECT_IN_OTHER_ACCOUNT, evidence=PROOF)],
+        [claim(SELECT_IN_OTHER_ACCOUNT, ownership=PROOF)],
         [SELECT],
         ((), (), (SELECT_IN_OTHER_ACCOUNT,)),
     ),
-    ("another object", [claim(TABLE_U, evidence=PROOF)], [TABLE_T], ((), (), (TABLE_U,))),
+    ("another object", [claim(TABLE_U, ownership=PROOF)], [TABLE_T], ((), (), (TABLE_U,))),
     ("another object that was never created", [claim(TABLE_U)], [TABLE_T], ((TABLE_U,), (), ())),
 ]
 
@@ -151,7 +151,7 @@ async def test_conflict_on_added_claim_keeps_only_owned_claims(env: ClaimsEnv) -
     await env.acquire(env.grant("INSERT", name="first"))
     owned = await env.acquire(env.grant("SELECT", "DELETE", name="second"))
     (bound,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
-    await bound._write(evidence=PROOF)
+    await bound._write(ownership=PROOF)
     reason, _ = await env.acquire_error(env.grant("SELECT", "DELETE", "INSERT", name="second"))
     assert reason == "ConflictDetected"
     assert env.holders == {"INSERT": "first", "SELECT": "second"}
@@ -159,15 +159,15 @@ async def test_conflict_on_added_claim_keeps_only_owned_claims(env: ClaimsEnv) -
 
 async def test_each_claim_has_its_own_proof_of_ownership(env: ClaimsEnv) -> None:
     owned = await env.acquire(env.grant("SELECT", "INSERT"))
-    await owned.handles[0]._write(evidence=PROOF)
+    await owned.handles[0]._write(ownership=PROOF)
     again = await env.acquire(env.grant("SELECT", "INSERT"))
-    assert [each.spec.evidence for each in again.handles] == [PROOF, None]
+    assert [each.spec.ownership for each in again.handles] == [PROOF, None]
 
 
 async def test_removed_identity_is_released_or_returned_for_revoke(env: ClaimsEnv) -> None:
     owned = await env.acquire(env.grant("SELECT", "INSERT", "DELETE"))
     (bound,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
-    await bound._write(evidence=PROOF)
+    await bound._write(ownership=PROOF)
     env.sync_claim_index()
     owned = await env.acquire(env.grant("SELECT"))
     assert fqns(owned.handles) == ["SELECT"]
@@ -230,7 +230,7 @@ async def test_forbidden_reference_does_not_reveal_existence(env: ClaimsEnv, exi
 async def test_owned_object_needs_one_claim_read(env: ClaimsEnv) -> None:
     managed = env.managed(KINDS["Warehouse"], "x", name="W")
     owned = await env.acquire(managed)
-    await owned.handles[0]._write(evidence=PROOF)
+    await owned.handles[0]._write(ownership=PROOF)
     requests: list[str] = []
     env.kube.before_request = lambda verb, plural, _name: requests.append(f"{verb} {plural}")
     await env.acquire(managed)

@@ -58,8 +58,8 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     holder = Holder(group="g", kind="Table", namespace="n", name="t", uid="u")
     claim = new_claim(TABLE, "O.A", holder)
     if recorded:
-        evidence = OwnershipProof(how="created", created_on=START_TIME, role="R", time=START_TIME)
-        claim = replace(claim, spec=claim.spec.model_copy(update={"evidence": evidence}))
+        evidence = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
+        claim = replace(claim, spec=claim.spec.model_copy(update={"ownership": evidence}))
     store = ClaimStore(env.kube, resolve_holder)
     await store.create(claim)
     dependencies: Any = SimpleNamespace(store=store, tracker=DependencyTracker(), reflectors={})
@@ -87,18 +87,18 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     env = crash_free_env()
     await env.settle()
     before = list(env.snowflake.sent)
-    evidence = env.claims[0]["evidence"]
+    evidence = env.claims[0]["ownership"]
     env.annotate(hand_over_to="m/y")
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     await reconciler(target)
-    assert env.reason_of(target) == "AwaitingHandOver"
+    assert env.reason_of(target) == "TransferPending"
     env.delete()
     await reconciler(env.key)
     assert not env.exists
     await reconciler(target)
     assert env.reason_of(target) == "Available"
     (claim,) = env.claims
-    assert (claim["holder"]["namespace"], claim["holder"]["name"], claim["evidence"]) == ("m", "y", evidence)
+    assert (claim["holder"]["namespace"], claim["holder"]["name"], claim["ownership"]) == ("m", "y", evidence)
     assert claim["holder"]["uid"] == env.kube.objects[env.path.plural, "m", "y"]["metadata"]["uid"]
     assert [sent for sent in env.snowflake.sent[len(before) :] if not sent[0].startswith("SHOW")] == []
 
@@ -122,12 +122,12 @@ async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> 
 async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
         await env.settle()
-        evidence = [claim["evidence"] for claim in env.claims]
+        evidence = [claim["ownership"] for claim in env.claims]
         env.annotate(hand_over_to="m/y")
         env.add_second_resource()
         env.delete()
         await env.settle()
-        assert [(each["holder"]["name"], each["evidence"]) for each in env.claims] == [("y", *evidence)]
+        assert [(each["holder"]["name"], each["ownership"]) for each in env.claims] == [("y", *evidence)]
         assert env.snowflake.rows
         assert not env.results("DROP")
         assert not env.exists
@@ -237,7 +237,7 @@ async def test_observe_only_releases_claim_and_requires_adoption_afterward() -> 
     assert env.reason == "ResourceAlreadyExists"
     spec["managementPolicies"] = {"adoptionPolicy": "adopt"}
     await reconciler(env.key)
-    assert env.claims[0]["evidence"]["how"] == "adopted"
+    assert env.claims[0]["ownership"]["origin"] == "adopted"
     assert not env.results("DROP")
 
 
@@ -256,7 +256,7 @@ async def test_observe_only_keeps_claim_with_pending_attempt() -> None:
     reconciler = env.new_reconciler()
     env.sync_claim_index()
     (claim,) = env.claims
-    claim["mark"] = PENDING_ATTEMPT
+    claim["createAttempt"] = PENDING_ATTEMPT
     env.kube.objects[env.store_key]["spec"]["managementPolicies"] = {"observeOnly": True}
     await reconciler(env.key)
     assert env.claims == [claim]

@@ -198,7 +198,7 @@ async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str 
 @pytest.mark.parametrize(
     ("reason", "ready"),
     [
-        ("Vanished", False),
+        ("ExternalObjectMissing", False),
         ("Replaced", False),
         ("ResourceAlreadyExists", False),
         ("ConflictDetected", False),

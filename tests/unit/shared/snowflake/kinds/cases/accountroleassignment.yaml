@@ -65,7 +65,7 @@
   spec: {roleName: ANALYST, toUser: JANE, managementPolicies: {driftPolicy: detect-only}}
   claim: ours
   rows: []
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: ours is revoked with its resource
   spec: {roleName: ANALYST, toUser: JANE}

@@ -61,7 +61,7 @@
   spec: {databaseRole: DB.READER, toRole: ANALYST, managementPolicies: {driftPolicy: detect-only}}
   claim: ours
   rows: []
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: ours is revoked with its resource
   spec: {databaseRole: DB.READER, toRole: ANALYST}

@@ -108,7 +108,7 @@
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}, managementPolicies: {driftPolicy: detect-only}}
   claim: ours
   rows: []
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: ours is revoked with its resource
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}

@@ -81,7 +81,7 @@
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}, managementPolicies: {driftPolicy: detect-only}}
   claim: ours
   rows: []
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: ours is revoked with its resource
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}

@@ -79,7 +79,7 @@
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S, managementPolicies: {driftPolicy: detect-only}}
   claim: ours
   rows: []
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: ours is revoked with its resource
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}

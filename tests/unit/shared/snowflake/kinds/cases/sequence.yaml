@@ -65,10 +65,10 @@
   claim: ours
   rows:
     - {name: sq}
-  stops: Vanished
+  stops: ExternalObjectMissing
   sends: []
 - case: unless the spec says so
-  spec: {databaseName: DB, schemaName: S, name: SQ, vanishedPolicy: Recreate}
+  spec: {databaseName: DB, schemaName: S, name: SQ, managementPolicies: {missingPolicy: Recreate}}
   claim: ours
   rows: []
   sends: CREATE SEQUENCE "DB"."S"."SQ"

@@ -1,4 +1,4 @@
-# One warehouse for each sort of work, so that none waits for another and each has its bill.
+# One warehouse per workload, to isolate them and to bill each separately.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Warehouse
 metadata:

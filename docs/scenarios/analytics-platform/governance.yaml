@@ -1,4 +1,4 @@
-# Rules of the platform team in a database of their own, which the others refer to.
+# The platform team's policies, in their own database. Other teams refer to them.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:

@@ -1,4 +1,4 @@
-# Access roles: what somebody may do with a database. They lie in it, and functional roles get them.
+# Access roles: database roles that hold privileges, and are granted to functional roles.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: DatabaseRole
 metadata:
@@ -193,7 +193,7 @@ spec:
   accountRoleRef: {name: transformer, namespace: data-platform}
   onAccountObject: {objectType: DATABASE, objectName: STAGING}
 ---
-# What dbt makes is its own from the beginning, whoever of its roles makes it.
+# Gives dbt ownership of future objects, regardless of the role that creates them.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantOwnership
 metadata:

@@ -1,4 +1,4 @@
-# What is made of raw data. dbt makes its own objects in STAGING; the marts are declared here.
+# Transformed data. dbt creates its own objects in STAGING. The marts are declared here.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:
@@ -171,7 +171,7 @@ spec:
       RETURN 'closed';
     END;
 ---
-# Three tasks make a graph: when orders have come, sum them up, look at the sums, and say that it is done.
+# A graph of three tasks: aggregate new orders, check the totals, and report completion.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Task
 metadata:

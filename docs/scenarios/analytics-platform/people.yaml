@@ -1,4 +1,4 @@
-# Functional roles: what somebody does. They get everything from database roles (grants.yaml), and nothing directly.
+# Functional roles. They get all privileges through database roles (grants.yaml).
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: AccountRole
 metadata:
@@ -71,7 +71,7 @@ spec:
   roleRef: {name: data-engineer}
   toRole: SYSADMIN
 ---
-# Programs log in as what they are in their own cluster: there is no key to keep.
+# Service users log in with workload identity, so there are no keys to manage.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: User
 metadata:

@@ -1,4 +1,4 @@
-# What comes in, as it comes in: files of the data lake and events of the shop.
+# Raw data: files from the data lake and events from the shop.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database
 metadata:
@@ -46,7 +46,7 @@ spec:
   storageAllowedLocations: [s3://example-lake/]
   comment: Access to the data lake
 ---
-# Programs that copy files name the integration, and read here what it is called.
+# Exports the integration's name for programs that copy files.
 apiVersion: freehold.dev/v1alpha1
 kind: FieldExport
 metadata:

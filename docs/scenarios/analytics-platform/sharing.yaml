@@ -1,4 +1,4 @@
-# What partners give us, and what we give them.
+# Inbound and outbound shares.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: SharedDatabase
 metadata:

@@ -1,4 +1,4 @@
-# What the platform team does once, before teams declare anything: their namespaces, and the account that they share.
+# One-time setup by the platform team: the teams' namespaces and their shared ProviderConfig.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -46,7 +46,7 @@ subjects:
   - {kind: ServiceAccount, name: freehold-account, namespace: freehold-system}
   - {kind: ServiceAccount, name: freehold-schema, namespace: freehold-system}
 ---
-# Lets them write the ConfigMap that the FieldExport in raw.yaml asks for.
+# Lets the controllers write the ConfigMap of the FieldExport in raw.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,244 +1,249 @@
 # Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
 
-# Namespaces whose resources are worked on; all by default. No two releases work in one namespace: the controllers of
-# whichever came later don't get ready, and say so.
+# Namespaces to watch. If empty, all are watched. Two releases cannot watch the same namespace: the controllers of the
+# later release stay unready and report the overlap.
 watchNamespaces: []
 
-# Namespaces, beside the release's own, whose Secrets Snowflake's controllers may read. They have to exist: the chart
-# makes the RoleBinding `freehold-secrets` in each, as the owner of any other namespace may.
+# Namespaces, in addition to the release namespace, whose Secrets the Snowflake controllers can read. They must exist.
+# The chart creates the RoleBinding `freehold-secrets` in each. Owners of other namespaces can create it themselves.
 secretNamespaces: []
 
-# Hold the Secret of a ProviderConfig, and that RoleBinding, by a finalizer while they are needed, so that deleting a
-# whole namespace ends well. Without it Snowflake's controllers have no right to change those Secrets: delete resources
-# before their Secret then, and remove the finalizer by hand from Secrets that already have it.
+# Protect a ProviderConfig's Secret and the RoleBinding `freehold-secrets` with a finalizer while they are in use, so
+# that namespace deletion can complete. If false, the Snowflake controllers cannot modify these Secrets. Then delete
+# resources before their Secret, and remove existing finalizers manually.
 protectSecrets: true
 
-# Hosts that ProviderConfigs may point to: Snowflake, OAuth token endpoints, proxies. `.example.com` admits every name
-# below that domain, any other entry exactly that name or address; either with `:<port>` only on that port.
+# Hosts that ProviderConfigs can use for Snowflake, OAuth token endpoints and proxies. `.example.com` allows all
+# subdomains. Any other entry allows exactly that name or address. Append `:<port>` to allow only that port.
 allowedHosts:
 - .snowflakecomputing.com
 - .snowflakecomputing.cn
 
-# Roles like ACCOUNTADMIN that resources may work as, with or for: by `useRole`, grant, role assignment or ownership.
-# None by default, whatever a ProviderConfig's `allowedRoles` say: tenants may write those.
+# Privileged roles, such as ACCOUNTADMIN, that resources can use in `useRole`, grants, role assignments and ownership.
+# None are allowed by default, regardless of a ProviderConfig's `allowedRoles`, which tenants can edit.
 allowedPrivilegedRoles: []
 
-# Snowflake's kinds that are neither watched nor admitted, like `[Share, User]`. Delete their resources first.
+# Snowflake kinds that are neither watched nor admitted, such as `[Share, User]`. Delete their resources first.
 disabledKinds: []
 
-# ReadOnly: the controllers tell in `status.plan` and a metric what they would send, but send nothing that writes, and
-# touch no claim and no finalizer. One of `ReadWrite`, `ReadOnly`.
+# In ReadOnly mode, the controllers report planned statements in `status.plan` and a metric. They run no statements that
+# write and change no claims or finalizers. One of `ReadWrite`, `ReadOnly`.
 mode: ReadWrite
 
-# Part of every query tag; `<namespace>/<release>` by default. Set it where several clusters share an account.
+# Identifier included in every query tag. Defaults to `<namespace>/<release>`. Set it if several clusters share an
+# account.
 installationID: ''
 
-# What those who ask for an object that is taken are told of its owner: kind, namespace and name (full); the same within
-# the owner's namespace, elsewhere its kind (namespace); or that there is one (none). One of `full`, `namespace`,
-# `none`.
+# Detail that a conflict message reveals about the owner of an object. full shows its kind, namespace and name.
+# namespace shows the same within the owner's namespace and only the kind elsewhere. none shows only that an owner
+# exists. One of `full`, `namespace`, `none`.
 conflictDetail: namespace
 
-# Deny what can't be checked, also while no webhook answers. Otherwise it is admitted with a warning, and the
-# controllers report a conflict later. Deletions and status never wait for the webhook. Strict admission leaves out the
-# release's namespace and the `kube-*` ones, so that what brings Freehold back can always be applied.
+# Deny requests that cannot be checked, including while the webhook is unavailable. If false, they are admitted with a
+# warning and the controllers report conflicts later. Deletions and status updates never depend on the webhook. The
+# release namespace and `kube-*` namespaces are exempt, so that Freehold can always be restored.
 strictAdmission: false
 
-# Where several releases share a cluster, each with `watchNamespaces` of its own: the others, as `NAMESPACE/NAME` with
-# the name that their objects begin with, since they write claims too. Give all but one `crds.enabled=false`: that one
-# brings the definitions and the ClusterRole `freehold-secrets`.
+# Other releases in the cluster, which also write claims, as `NAMESPACE/NAME`. NAME is the prefix of their object names.
+# Each release needs separate `watchNamespaces`. Set `crds.enabled=false` on all but one, which installs the CRDs and
+# the ClusterRole `freehold-secrets`.
 otherReleases: []
 
-# Users that may create claims, but not change them, such as `system:serviceaccount:velero:velero`: a backup that
+# Users that can create but not change claims, such as `system:serviceaccount:velero:velero`. Restoring a backup that
 # includes claims then restores ownership.
 claimRestorers: []
 
-# Resources of one ProviderConfig, or PostgreSQL clusters, that a controller's process works on at a time.
+# Number of resources per ProviderConfig, or of PostgreSQL clusters, that a controller process reconciles concurrently.
 workers: 32
 
-# Least severity that is logged. One of `debug`, `info`, `warning`, `error`.
+# Minimum severity to log. One of `debug`, `info`, `warning`, `error`.
 logLevel: info
 
-# Form of a line of the log. One of `json`, `text`.
+# Log format. One of `json`, `text`.
 logFormat: json
 
-# Environment of every process. With `OTEL_EXPORTER_OTLP_ENDPOINT` they send traces.
+# Environment variables for every process. Set `OTEL_EXPORTER_OTLP_ENDPOINT` to export traces.
 extraEnv: []
 
-# What helm shares between charts; not read.
+# Helm's global values. Not used by this chart.
 global: {}
 
-# The images: `webhook`, `controllers` and, if it is enabled, `emulator`, each below `<registry>/<repository>`.
+# The `webhook`, `controllers` and optional `emulator` images, each under `<registry>/<repository>`.
 image:
-  # Required: where you have pushed the images. Host, port and path, without scheme or a slash at the end.
+  # Required. Registry to which you pushed the images: host with optional port and path, without a scheme or trailing
+  # slash.
   registry: ''
-  # Their path in the registry.
+  # Repository path in the registry.
   repository: freehold
-  # The chart's appVersion by default.
+  # Image tag. Defaults to the chart's appVersion.
   tag: ''
-  # A digest overrides the tag.
+  # Image digests. A digest overrides the tag.
   digest:
-    # `sha256:...` of the webhook's image.
+    # Digest of the webhook image, as `sha256:...`.
     webhook: ''
-    # `sha256:...` of the controllers' image.
+    # Digest of the controllers image, as `sha256:...`.
     controllers: ''
-    # `sha256:...` of the emulator's image.
+    # Digest of the emulator image, as `sha256:...`.
     emulator: ''
-  # When nodes pull them. One of `Always`, `IfNotPresent`, `Never`.
+  # Image pull policy. One of `Always`, `IfNotPresent`, `Never`.
   pullPolicy: IfNotPresent
-  # Secrets to pull with, as `[{name: ...}]`.
+  # Image pull Secrets, as `[{name: ...}]`.
   pullSecrets: []
 
-# The CustomResourceDefinitions, which are in the subchart freehold-crds.
+# The CustomResourceDefinitions, provided by the freehold-crds subchart.
 crds:
-  # Install and upgrade them with the chart freehold. Turn it off if you install freehold-crds alone.
+  # Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately.
   enabled: true
-  # Leave them, and with them all resources and claims, in place on uninstall.
+  # Keep the CRDs on uninstall, and with them all resources and claims.
   keep: true
 
-# The webhook's certificate.
+# The webhook's serving certificate.
 certificates:
-  # Who issues and renews it: cert-manager, which has to be installed; the webhook's replicas themselves; or you. One of
-  # `certManager`, `selfManaged`, `provided`.
+  # Source of the certificate: cert-manager, which must be installed (certManager), the webhook replicas (selfManaged),
+  # or a Secret that you maintain (provided). One of `certManager`, `selfManaged`, `provided`.
   mode: certManager
-  # certManager: an issuer of yours. The API server trusts the `ca.crt` that it hands out, or else `caBundle`.
+  # Existing issuer to use in certManager mode. The API server trusts the issuer's `ca.crt`, or otherwise `caBundle`.
   issuerRef:
-    # Its name; without one the chart makes a root of its own.
+    # Name of the issuer. If empty, the chart creates its own root CA.
     name: ''
-    # `Issuer`, in the release's namespace, `ClusterIssuer`, or the kind of an external issuer.
+    # Kind of the issuer: `Issuer` in the release namespace, `ClusterIssuer`, or an external issuer kind.
     kind: Issuer
-    # API group of that kind.
+    # API group of the issuer.
     group: cert-manager.io
-  # certManager: lifetime of the chart's own root.
+  # Lifetime of the chart's root CA in certManager mode.
   rootDuration: 87600h
-  # certManager: lifetime of what is served. Clients trust the root, so a renewal changes nothing for them.
+  # Lifetime of the serving certificate in certManager mode. Clients trust the root CA, so renewal does not affect them.
   duration: 2160h
-  # certManager: how long before its end that is renewed.
+  # Time before expiry at which the serving certificate is renewed in certManager mode.
   renewBefore: 720h
-  # provided: Secret with `tls.crt` and `tls.key` for `<release>-webhook.<namespace>.svc`. New content is served without
-  # a restart.
+  # Secret with `tls.crt` and `tls.key` for `<release>-webhook.<namespace>.svc` in provided mode. Changes take effect
+  # without a restart.
   secretName: ''
-  # provided, or with `issuerRef`: PEM of the authorities that verify it. Before another one signs, list both. Leave it
-  # empty where something else writes it into the webhook configuration.
+  # PEM bundle of the CAs that verify the certificate, in provided mode or with `issuerRef`. List both CAs before you
+  # switch to a new CA. Leave it empty if another tool injects the bundle into the webhook configuration.
   caBundle: ''
 
-# Statements that may go to an account whose ProviderConfigs set no `rateLimit`.
+# Default statement rate limits for an account whose ProviderConfigs set no `rate_limit`.
 rateLimit:
-  # By each process.
+  # Rate limit for each controller process.
   perController:
-    # Statements a second.
+    # Sustained rate, in statements per second.
     rate: 10
-    # Statements at once.
+    # Maximum number of statements in a burst.
     burst: 20
-  # By all of them together.
+  # Rate limit for all controller processes combined.
   perAccount:
-    # Statements a second.
+    # Sustained rate, in statements per second.
     rate: 50
-    # Statements at once.
+    # Maximum number of statements in a burst.
     burst: 100
 
-# A token of each controller's service account, which Snowflake takes in place of a Secret.
+# Login to Snowflake with each controller's service account token instead of a Secret.
 workloadIdentity:
-  # Project the token into the pods of Snowflake's controllers.
+  # Project a service account token into the pods of the Snowflake controllers.
   enabled: false
-  # What Snowflake expects, unless the user's OIDC_AUDIENCE_LIST says otherwise.
+  # Audience of the token. Snowflake expects the default unless the user's OIDC_AUDIENCE_LIST is set.
   audience: snowflakecomputing.com
-  # Namespaces whose ProviderConfigs may log in by it; the release's own by default.
+  # Namespaces whose ProviderConfigs can log in with the token. Defaults to the release namespace.
   namespaces: []
 
-# FieldExports: values of statuses in ConfigMaps and Secrets.
+# FieldExports, which copy status values to ConfigMaps and Secrets.
 fieldExports:
-  # The schema controller then may write ConfigMaps and Secrets in the release's namespace, and wherever a RoleBinding
-  # `freehold-exports` binds the ClusterRole of this name to it.
+  # Allow the schema controller to write ConfigMaps and Secrets in the release namespace, and in any namespace where a
+  # RoleBinding `freehold-exports` grants it the ClusterRole of the same name.
   enabled: false
 
-# SQLStatements: SQL that people write, run with all rights of a ProviderConfig's role.
+# SQLStatements, which run user-written SQL with all privileges of a ProviderConfig's role.
 sqlStatements:
-  # Run them. People need the ClusterRole `<release>-sqlstatements-edit` to declare them.
+  # Run SQLStatements. Users need the ClusterRole `<release>-sqlstatements-edit` to create them.
   enabled: false
-  # Words that their statements may begin with; any by default.
+  # Keywords that a statement can start with. If empty, all are allowed.
   allowedWords: []
-  # Words that they may not hold one after the other, for example `DROP DATABASE`.
+  # Keyword sequences that a statement must not contain, such as `DROP DATABASE`.
   denied: []
 
-# How every process serves its metrics.
+# Metrics endpoint of every process.
 metrics:
-  # Port of `/metrics`. Probes have 8080, admission has 9443.
+  # Port of `/metrics`. Probes use 8080 and admission uses 9443.
   port: 8081
-  # Encryption.
+  # TLS for the metrics endpoint.
   tls:
-    # Serve them by HTTPS.
+    # Serve metrics over HTTPS.
     enabled: false
-    # Secret with `tls.crt`, `tls.key` and `ca.crt` for `<release>-metrics.<namespace>.svc`. Without one cert-manager
-    # issues it, as `certificates` says.
+    # Secret with `tls.crt`, `tls.key` and `ca.crt` for `<release>-metrics.<namespace>.svc`. If empty, cert-manager
+    # issues the certificate as configured in `certificates`.
     secretName: ''
-  # Answer only to tokens of those who have the ClusterRole `<release>-metrics-reader`. Needs `metrics.tls`.
+  # Require a token of a subject that has the ClusterRole `<release>-metrics-reader`. Requires `metrics.tls`.
   authentication: false
 
 # Objects for Prometheus and Grafana.
 monitoring:
-  # A ServiceMonitor of all pods.
+  # ServiceMonitor for all pods.
   serviceMonitor:
-    # Make it. The Prometheus operator's definitions have to be there.
+    # Create the object. Requires the Prometheus Operator CRDs.
     enabled: false
-    # What your Prometheus selects it by.
+    # Labels that your Prometheus uses to select the object.
     labels: {}
-    # Time between two scrapes.
+    # Scrape interval.
     interval: 30s
-  # A PrometheusRule with the alerts.
+  # PrometheusRule with the alerts.
   prometheusRule:
-    # Make it. The Prometheus operator's definitions have to be there.
+    # Create the object. Requires the Prometheus Operator CRDs.
     enabled: false
-    # What your Prometheus selects it by.
+    # Labels that your Prometheus uses to select the object.
     labels: {}
-  # A ConfigMap with Grafana's dashboards.
+  # ConfigMap with the Grafana dashboards.
   dashboards:
-    # Make it.
+    # Create the ConfigMap.
     enabled: false
-    # Where Grafana's sidecar looks; the release's namespace by default.
+    # Namespace that the Grafana sidecar watches. Defaults to the release namespace.
     namespace: ''
-    # What the sidecar selects it by.
+    # Labels that the sidecar uses to select the ConfigMap.
     labels:
       grafana_dashboard: '1'
-    # For example the one that names a folder.
+    # Annotations of the ConfigMap, for example to choose a Grafana folder.
     annotations: {}
 
-# NetworkPolicies that close all ports but those which a component needs.
+# NetworkPolicies that allow only the ports that each component needs.
 networkPolicy:
-  # Make one for each component. It lets out DNS, the API server and traces (4318); for Snowflake's controllers also
-  # 443, 80 (revocation of certificates) and the ports in `allowedHosts`; for PostgreSQL's 5432.
+  # Create a NetworkPolicy for each component. It allows egress to DNS, the API server and the trace collector (4318).
+  # The Snowflake controllers can also reach 443, 80 (certificate revocation) and the ports in `allowedHosts`. The
+  # PostgreSQL controller can also reach 5432.
   enabled: false
-  # Ports of the API server, as `kubectl get endpointslice kubernetes --namespace default` shows them.
+  # Ports of the API server, as shown by `kubectl get endpointslice kubernetes --namespace default`.
   apiServerPorts:
   - 443
   - 6443
-  # Peers that may call the webhook: the addresses of your API servers. Anybody by default.
+  # Peers that can call the webhook, normally the addresses of your API servers. If empty, all are allowed.
   admissionFrom: []
-  # Peers that may scrape; anybody by default.
+  # Peers that can scrape metrics. If empty, all are allowed.
   metricsFrom: []
-  # Further egress rules of every component, for example to a proxy.
+  # Additional egress rules for every component, for example to a proxy.
   extraEgress: []
 
-# Admission: decides at `kubectl apply` who owns an object. Without it conflicts are told later, in conditions.
+# The admission webhook, which checks ownership of an object at `kubectl apply`. Without it, conflicts are reported
+# later in conditions.
 webhook:
-  # Run it.
+  # Deploy this component.
   enabled: true
-  # Number of pods. Where it is null it is left to `kubectl scale`; Kubernetes begins with 1.
+  # Number of pods. If null, the Deployment starts with 1 and can be scaled with `kubectl scale`.
   replicas: 2
-  # Requests and limits of the container.
+  # Resource requests and limits of the container.
   resources:
     requests:
       cpu: 50m
       memory: 128Mi
     limits:
       memory: 256Mi
-  # Labels of the nodes that the pods may run on.
+  # Node selector of the pods.
   nodeSelector: {}
-  # Taints that the pods tolerate.
+  # Tolerations of the pods.
   tolerations: []
   # Affinity of the pods.
   affinity: {}
-  # How the pods are spread. A constraint without `labelSelector` counts the component's pods of one revision. Add zones
-  # only where all nodes have one: the scheduler doesn't spread over nodes that lack any of the keys.
+  # Topology spread constraints of the pods. Without `labelSelector`, a constraint selects the component's pods of one
+  # revision. Add a zone constraint only if all nodes have a zone label, because the scheduler skips nodes that lack any
+  # topology key.
   topologySpreadConstraints:
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1
@@ -247,81 +252,82 @@ webhook:
   priorityClassName: ''
   # Annotations of the Deployment.
   annotations: {}
-  # Further labels of the Deployment.
+  # Additional labels of the Deployment.
   labels: {}
   # Annotations of the pods.
   podAnnotations: {}
-  # Further labels of the pods.
+  # Additional labels of the pods.
   podLabels: {}
-  # Further options of the process; they override the chart's.
+  # Additional command-line arguments. They override those set by the chart.
   extraArgs: []
-  # Further environment; it overrides the `extraEnv` of all processes.
+  # Additional environment variables. They override the top-level `extraEnv`.
   extraEnv: []
-  # Further volumes of the pods.
+  # Additional volumes of the pods.
   extraVolumes: []
-  # Where the container mounts them.
+  # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. Where the platform assigns ids, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
   podSecurityContext:
     runAsNonRoot: true
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
-  # Security context of the container. The defaults of both meet the Pod Security Standard `restricted`.
+  # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
   securityContext:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities:
       drop:
       - ALL
-  # Its ServiceAccount, which has the Deployment's name.
+  # The component's ServiceAccount, which has the same name as the Deployment.
   serviceAccount:
-    # For example those that tie it to a workload identity of a cloud.
+    # Annotations of the ServiceAccount, for example to bind it to a cloud workload identity.
     annotations: {}
-  # Its PodDisruptionBudget.
+  # The component's PodDisruptionBudget.
   podDisruptionBudget:
-    # Make one.
+    # Create a PodDisruptionBudget.
     enabled: true
-    # Pods that may be evicted at a time: a number or a percentage.
+    # Number or percentage of pods that can be evicted at the same time.
     maxUnavailable: 1
-  # Scaling by CPU.
+  # Autoscaling based on CPU usage.
   autoscaling:
-    # Make a HorizontalPodAutoscaler; `replicas` is ignored then.
+    # Create a HorizontalPodAutoscaler. If true, `replicas` is ignored.
     enabled: false
-    # Fewest pods.
+    # Minimum number of pods.
     minReplicas: 2
-    # Most pods.
+    # Maximum number of pods.
     maxReplicas: 6
-    # How fast it scales. The default sits out the backlog that every start brings.
+    # Scaling behavior. The default delays scaling up until the backlog after a start has cleared.
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # CPU that a pod should use on average; a process can use one core.
+    # Target average CPU usage per pod. A process can use at most one core.
     cpu: 500m
 
-# The controller of databases, warehouses, roles and whatever else belongs to an account. It also verifies
-# ProviderConfigs, and sweeps the claims of all domains that bind nobody.
+# The controller for databases, warehouses, roles and other account-level objects. It also verifies ProviderConfigs and
+# garbage-collects the unused claims of all domains.
 account:
-  # Run it.
+  # Deploy this component.
   enabled: true
-  # Number of pods. Where it is null it is left to `kubectl scale`; Kubernetes begins with 1.
+  # Number of pods. If null, the Deployment starts with 1 and can be scaled with `kubectl scale`.
   replicas: null
-  # Requests and limits of the container.
+  # Resource requests and limits of the container.
   resources:
     requests:
       cpu: 100m
       memory: 256Mi
     limits:
       memory: 512Mi
-  # Labels of the nodes that the pods may run on.
+  # Node selector of the pods.
   nodeSelector: {}
-  # Taints that the pods tolerate.
+  # Tolerations of the pods.
   tolerations: []
   # Affinity of the pods.
   affinity: {}
-  # How the pods are spread. A constraint without `labelSelector` counts the component's pods of one revision. Add zones
-  # only where all nodes have one: the scheduler doesn't spread over nodes that lack any of the keys.
+  # Topology spread constraints of the pods. Without `labelSelector`, a constraint selects the component's pods of one
+  # revision. Add a zone constraint only if all nodes have a zone label, because the scheduler skips nodes that lack any
+  # topology key.
   topologySpreadConstraints:
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1
@@ -330,80 +336,82 @@ account:
   priorityClassName: ''
   # Annotations of the Deployment.
   annotations: {}
-  # Further labels of the Deployment.
+  # Additional labels of the Deployment.
   labels: {}
   # Annotations of the pods.
   podAnnotations: {}
-  # Further labels of the pods.
+  # Additional labels of the pods.
   podLabels: {}
-  # Further options of the process; they override the chart's.
+  # Additional command-line arguments. They override those set by the chart.
   extraArgs: []
-  # Further environment; it overrides the `extraEnv` of all processes.
+  # Additional environment variables. They override the top-level `extraEnv`.
   extraEnv: []
-  # Further volumes of the pods.
+  # Additional volumes of the pods.
   extraVolumes: []
-  # Where the container mounts them.
+  # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. Where the platform assigns ids, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
   podSecurityContext:
     runAsNonRoot: true
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
-  # Security context of the container. The defaults of both meet the Pod Security Standard `restricted`.
+  # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
   securityContext:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities:
       drop:
       - ALL
-  # Its ServiceAccount, which has the Deployment's name.
+  # The component's ServiceAccount, which has the same name as the Deployment.
   serviceAccount:
-    # For example those that tie it to a workload identity of a cloud.
+    # Annotations of the ServiceAccount, for example to bind it to a cloud workload identity.
     annotations: {}
-  # Its PodDisruptionBudget.
+  # The component's PodDisruptionBudget.
   podDisruptionBudget:
-    # Make one.
+    # Create a PodDisruptionBudget.
     enabled: true
-    # Pods that may be evicted at a time: a number or a percentage.
+    # Number or percentage of pods that can be evicted at the same time.
     maxUnavailable: 1
-  # Scaling by how long resources wait for a worker.
+  # Autoscaling based on how long resources wait in the work queue.
   autoscaling:
-    # Make a HorizontalPodAutoscaler; `replicas` is ignored then.
+    # Create a HorizontalPodAutoscaler. If true, `replicas` is ignored.
     enabled: false
-    # Fewest pods.
+    # Minimum number of pods.
     minReplicas: 2
-    # Most pods.
+    # Maximum number of pods.
     maxReplicas: 6
-    # How fast it scales. The default sits out the backlog that every start brings.
+    # Scaling behavior. The default delays scaling up until the backlog after a start has cleared.
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod
+    # metric.
     queueAgeSeconds: 30
 
-# The controller of schemas and whatever they contain. It needs the account controller.
+# The controller for schemas and schema-level objects. Requires the account controller.
 schema:
-  # Run it.
+  # Deploy this component.
   enabled: true
-  # Number of pods. Where it is null it is left to `kubectl scale`; Kubernetes begins with 1.
+  # Number of pods. If null, the Deployment starts with 1 and can be scaled with `kubectl scale`.
   replicas: null
-  # Requests and limits of the container.
+  # Resource requests and limits of the container.
   resources:
     requests:
       cpu: 100m
       memory: 256Mi
     limits:
       memory: 512Mi
-  # Labels of the nodes that the pods may run on.
+  # Node selector of the pods.
   nodeSelector: {}
-  # Taints that the pods tolerate.
+  # Tolerations of the pods.
   tolerations: []
   # Affinity of the pods.
   affinity: {}
-  # How the pods are spread. A constraint without `labelSelector` counts the component's pods of one revision. Add zones
-  # only where all nodes have one: the scheduler doesn't spread over nodes that lack any of the keys.
+  # Topology spread constraints of the pods. Without `labelSelector`, a constraint selects the component's pods of one
+  # revision. Add a zone constraint only if all nodes have a zone label, because the scheduler skips nodes that lack any
+  # topology key.
   topologySpreadConstraints:
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1
@@ -412,81 +420,83 @@ schema:
   priorityClassName: ''
   # Annotations of the Deployment.
   annotations: {}
-  # Further labels of the Deployment.
+  # Additional labels of the Deployment.
   labels: {}
   # Annotations of the pods.
   podAnnotations: {}
-  # Further labels of the pods.
+  # Additional labels of the pods.
   podLabels: {}
-  # Further options of the process; they override the chart's.
+  # Additional command-line arguments. They override those set by the chart.
   extraArgs: []
-  # Further environment; it overrides the `extraEnv` of all processes.
+  # Additional environment variables. They override the top-level `extraEnv`.
   extraEnv: []
-  # Further volumes of the pods.
+  # Additional volumes of the pods.
   extraVolumes: []
-  # Where the container mounts them.
+  # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. Where the platform assigns ids, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
   podSecurityContext:
     runAsNonRoot: true
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
-  # Security context of the container. The defaults of both meet the Pod Security Standard `restricted`.
+  # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
   securityContext:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities:
       drop:
       - ALL
-  # Its ServiceAccount, which has the Deployment's name.
+  # The component's ServiceAccount, which has the same name as the Deployment.
   serviceAccount:
-    # For example those that tie it to a workload identity of a cloud.
+    # Annotations of the ServiceAccount, for example to bind it to a cloud workload identity.
     annotations: {}
-  # Its PodDisruptionBudget.
+  # The component's PodDisruptionBudget.
   podDisruptionBudget:
-    # Make one.
+    # Create a PodDisruptionBudget.
     enabled: true
-    # Pods that may be evicted at a time: a number or a percentage.
+    # Number or percentage of pods that can be evicted at the same time.
     maxUnavailable: 1
-  # Scaling by how long resources wait for a worker.
+  # Autoscaling based on how long resources wait in the work queue.
   autoscaling:
-    # Make a HorizontalPodAutoscaler; `replicas` is ignored then.
+    # Create a HorizontalPodAutoscaler. If true, `replicas` is ignored.
     enabled: false
-    # Fewest pods.
+    # Minimum number of pods.
     minReplicas: 2
-    # Most pods.
+    # Maximum number of pods.
     maxReplicas: 6
-    # How fast it scales. The default sits out the backlog that every start brings.
+    # Scaling behavior. The default delays scaling up until the backlog after a start has cleared.
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod
+    # metric.
     queueAgeSeconds: 30
 
-# The controller of PostgreSQL's kinds. It runs clusters by CloudNativePG 1.28 to 1.30, which you install, before or
-# after. It reads and writes Secrets and ConfigMaps in the namespaces that it works in.
+# The controller for PostgreSQL kinds. It runs clusters with CloudNativePG 1.28 to 1.30, which you install before or
+# after Freehold. It reads and writes Secrets and ConfigMaps in the watched namespaces.
 postgres:
-  # Run it.
+  # Deploy this component.
   enabled: false
-  # Number of pods. Where it is null it is left to `kubectl scale`; Kubernetes begins with 1.
+  # Number of pods. If null, the Deployment starts with 1 and can be scaled with `kubectl scale`.
   replicas: null
-  # Requests and limits of the container.
+  # Resource requests and limits of the container.
   resources:
     requests:
       cpu: 100m
       memory: 192Mi
     limits:
       memory: 512Mi
-  # Labels of the nodes that the pods may run on.
+  # Node selector of the pods.
   nodeSelector: {}
-  # Taints that the pods tolerate.
+  # Tolerations of the pods.
   tolerations: []
   # Affinity of the pods.
   affinity: {}
-  # How the pods are spread. A constraint without `labelSelector` counts the component's pods of one revision. Add zones
-  # only where all nodes have one: the scheduler doesn't spread over nodes that lack any of the keys.
+  # Topology spread constraints of the pods. Without `labelSelector`, a constraint selects the component's pods of one
+  # revision. Add a zone constraint only if all nodes have a zone label, because the scheduler skips nodes that lack any
+  # topology key.
   topologySpreadConstraints:
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1
@@ -495,72 +505,74 @@ postgres:
   priorityClassName: ''
   # Annotations of the Deployment.
   annotations: {}
-  # Further labels of the Deployment.
+  # Additional labels of the Deployment.
   labels: {}
   # Annotations of the pods.
   podAnnotations: {}
-  # Further labels of the pods.
+  # Additional labels of the pods.
   podLabels: {}
-  # Further options of the process; they override the chart's.
+  # Additional command-line arguments. They override those set by the chart.
   extraArgs: []
-  # Further environment; it overrides the `extraEnv` of all processes.
+  # Additional environment variables. They override the top-level `extraEnv`.
   extraEnv: []
-  # Further volumes of the pods.
+  # Additional volumes of the pods.
   extraVolumes: []
-  # Where the container mounts them.
+  # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. Where the platform assigns ids, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
   podSecurityContext:
     runAsNonRoot: true
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
-  # Security context of the container. The defaults of both meet the Pod Security Standard `restricted`.
+  # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
   securityContext:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities:
       drop:
       - ALL
-  # Its ServiceAccount, which has the Deployment's name.
+  # The component's ServiceAccount, which has the same name as the Deployment.
   serviceAccount:
-    # For example those that tie it to a workload identity of a cloud.
+    # Annotations of the ServiceAccount, for example to bind it to a cloud workload identity.
     annotations: {}
-  # Its PodDisruptionBudget.
+  # The component's PodDisruptionBudget.
   podDisruptionBudget:
-    # Make one.
+    # Create a PodDisruptionBudget.
     enabled: true
-    # Pods that may be evicted at a time: a number or a percentage.
+    # Number or percentage of pods that can be evicted at the same time.
     maxUnavailable: 1
-  # Scaling by how long resources wait for a worker.
+  # Autoscaling based on how long resources wait in the work queue.
   autoscaling:
-    # Make a HorizontalPodAutoscaler; `replicas` is ignored then.
+    # Create a HorizontalPodAutoscaler. If true, `replicas` is ignored.
     enabled: false
-    # Fewest pods.
+    # Minimum number of pods.
     minReplicas: 2
-    # Most pods.
+    # Maximum number of pods.
     maxReplicas: 6
-    # How fast it scales. The default sits out the backlog that every start brings.
+    # Scaling behavior. The default delays scaling up until the backlog after a start has cleared.
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 120
-    # What `freehold_workqueue_oldest_item_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
+    # Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod
+    # metric.
     queueAgeSeconds: 30
 
-# A Snowflake emulator in the cluster, to try Freehold without an account. Not for production.
+# An in-cluster Snowflake emulator for trying Freehold without an account. Not for production.
 emulator:
-  # Deploy it, and add its host to `allowedHosts`. Not for production: the account is deleted with the pod, and `helm
-  # uninstall` deletes the resources that use it.
+  # Deploy the emulator and add its host to `allowedHosts`. Not for production: the account is deleted with the pod, and
+  # `helm uninstall` deletes the resources that use it.
   enabled: false
   # The ProviderConfig that the emulator creates for its account.
   providerConfig:
-    # Its name. An existing ProviderConfig of another account is never changed.
+    # Name of the ProviderConfig. An existing ProviderConfig for another account is never changed.
     name: default
-    # Its namespace; the release's by default. The chart creates it if it is missing, and treats it as one of
-    # `secretNamespaces`.
+    # Namespace of the ProviderConfig. Defaults to the release namespace. The chart creates it if it is missing and
+    # treats it as one of `secretNamespaces`.
     namespace: ''
-  # Requests and limits of the container. Node selector, tolerations and security contexts are those of `account`.
+  # Resource requests and limits of the container. The node selector, tolerations and security contexts are taken from
+  # `account`.
   resources:
     requests:
       cpu: 50m

@@ -19,24 +19,18 @@ spec:
           metadata: {type: object}
           spec:
             properties:
-              evidence:
+              createAttempt:
                 properties:
-                  createdOn: {format: date-time, type: string}
-                  forceNew: {type: string}
-                  holds:
-                    items: {type: string}
-                    type: array
-                  how:
-                    enum: [created, adopted]
+                  attempt: {format: int64, type: integer}
+                  deadline: {format: date-time, type: string}
+                  outcome:
+                    enum: [sent, refused, done]
                     type: string
-                  provider: {type: string}
-                  role: {type: string}
-                  statements:
+                  pendingSince: {format: date-time, type: string}
+                  valueHashes:
                     items: {type: string}
                     type: array
-                  time: {format: date-time, type: string}
-                  uid: {type: string}
-                required: [how, createdOn, role, time]
+                required: [attempt, outcome]
                 type: object
               holder:
                 properties:
@@ -64,11 +58,44 @@ spec:
                 properties:
                   createdOn: {format: date-time, type: string}
                   statement:
-                    enum: [DROP, REVOKE, RECREATE]
+                    enum: [DROP, RECREATE]
                     type: string
                 required: [statement, createdOn]
                 type: object
-              listing:
+              ownership:
+                properties:
+                  createdOn: {format: date-time, type: string}
+                  forceNew: {type: string}
+                  origin:
+                    enum: [created, adopted]
+                    type: string
+                  provider: {type: string}
+                  role: {type: string}
+                  statements:
+                    items: {type: string}
+                    type: array
+                  time: {format: date-time, type: string}
+                  uid: {type: string}
+                  valueHashes:
+                    items: {type: string}
+                    type: array
+                required: [origin, createdOn, role, time]
+                type: object
+              progress:
+                properties:
+                  completed:
+                    default: []
+                    items: {type: string}
+                    type: array
+                  inFlight: {type: string}
+                  purpose:
+                    enum: [execute, update, revert]
+                    type: string
+                  since: {format: date-time, type: string}
+                  verifiable: {default: false, type: boolean}
+                required: [purpose]
+                type: object
+              retention:
                 properties:
                   deletionPolicy:
                     enum: [Delete, Retain]
@@ -76,33 +103,6 @@ spec:
                   generation: {format: int64, type: integer}
                   uid: {type: string}
                 required: [uid]
-                type: object
-              mark:
-                properties:
-                  attempt: {format: int64, type: integer}
-                  holds:
-                    items: {type: string}
-                    type: array
-                  outcome:
-                    enum: [sent, refused, done]
-                    type: string
-                  since: {format: date-time, type: string}
-                  until: {format: date-time, type: string}
-                required: [attempt, outcome]
-                type: object
-              progress:
-                properties:
-                  done:
-                    default: []
-                    items: {type: string}
-                    type: array
-                  purpose:
-                    enum: [execute, update, revert]
-                    type: string
-                  sent: {type: string}
-                  since: {format: date-time, type: string}
-                  telling: {default: false, type: boolean}
-                required: [purpose]
                 type: object
               suspended:
                 items: {type: string}

@@ -51,6 +51,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               name:
@@ -91,9 +94,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               warehouseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               warehouseRef:
                 properties:

@@ -73,6 +73,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               multiLine: {type: boolean}
@@ -135,9 +138,6 @@ spec:
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
               useVectorizedScanner: {type: boolean}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [name, type]
             type: object
             x-kubernetes-validations:

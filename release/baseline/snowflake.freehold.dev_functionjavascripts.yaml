@@ -69,6 +69,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               metricLevel:
@@ -119,9 +122,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               volatility:
                 enum: [VOLATILE, IMMUTABLE]
                 type: string

@@ -50,6 +50,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               onAccount:
@@ -242,9 +245,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               withGrantOption: {type: boolean}
             type: object
             x-kubernetes-validations:

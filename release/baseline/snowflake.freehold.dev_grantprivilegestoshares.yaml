@@ -34,6 +34,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               onAllTablesInSchema:
@@ -152,9 +155,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [privileges]
             type: object
             x-kubernetes-validations:

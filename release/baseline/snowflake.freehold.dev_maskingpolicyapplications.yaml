@@ -42,6 +42,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               objectType:
@@ -90,9 +93,6 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               viewRef:
                 properties:
                   name: {maxLength: 253, minLength: 1, type: string}

@@ -50,6 +50,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               mode:
@@ -98,9 +101,6 @@ spec:
                 items: {maxLength: 1024, minLength: 1, pattern: '^[^,{\s]+$|^\{[^{}\s]+\}$', type: string}
                 maxItems: 10000
                 type: array
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [name, type, mode]
             type: object
             x-kubernetes-validations:

@@ -77,21 +77,6 @@ spec:
               authenticationType:
                 enum: [KeyPair, UsernamePassword, WorkloadIdentity, ProgrammaticAccessToken, OAuthToken, OAuthClientCredentials]
                 type: string
-              budget:
-                properties:
-                  perAccount:
-                    properties:
-                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
-                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
-                    required: [rate, burst]
-                    type: object
-                  perController:
-                    properties:
-                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
-                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
-                    required: [rate, burst]
-                    type: object
-                type: object
               caBundle: {maxLength: 65536, pattern: ^\s*-----BEGIN CERTIFICATE-----, type: string}
               credentials:
                 properties:
@@ -156,6 +141,21 @@ spec:
                 required: [host, port]
                 type: object
               queryTag: {maxLength: 1000, pattern: '^[^"\\\x00-\x1f]*$', type: string}
+              rateLimit:
+                properties:
+                  perAccount:
+                    properties:
+                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                    required: [rate, burst]
+                    type: object
+                  perController:
+                    properties:
+                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                    required: [rate, burst]
+                    type: object
+                type: object
               region: {maxLength: 255, minLength: 1, type: string}
               requestTimeoutSeconds: {format: int64, maximum: 3600, minimum: 1, type: integer}
               resyncInterval: {maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}

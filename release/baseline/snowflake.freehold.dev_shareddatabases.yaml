@@ -61,6 +61,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               maxDataExtensionTimeInDays: {format: int64, type: integer}
@@ -106,9 +109,6 @@ spec:
                 type: string
               userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
               userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [name]
             type: object
             x-kubernetes-validations:

@@ -186,6 +186,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               maxDataExtensionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
@@ -261,9 +264,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [name, columns]
             type: object
             x-kubernetes-validations:

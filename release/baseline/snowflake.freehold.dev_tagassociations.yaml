@@ -41,6 +41,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               objectName:
@@ -94,9 +97,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
             required: [tagValue, objectType]
             type: object
             x-kubernetes-validations:

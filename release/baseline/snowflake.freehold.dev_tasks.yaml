@@ -94,6 +94,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               name:
@@ -166,9 +169,6 @@ spec:
                 type: string
               userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
               userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               warehouseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               warehouseRef:
                 properties:

@@ -61,6 +61,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               middleName: {maxLength: 255, type: string}
@@ -125,9 +128,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               workloadIdentity:
                 properties:
                   arn: {maxLength: 1024, minLength: 1, type: string}

@@ -49,6 +49,9 @@ spec:
                     default: correct
                     enum: [correct, detect-only]
                     type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
               maxClusterCount: {format: int64, maximum: 300, minimum: 1, type: integer}
@@ -102,9 +105,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              vanishedPolicy:
-                enum: [Stop, Recreate]
-                type: string
               warehouseSize:
                 enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE, XXXLARGE, X4LARGE, X5LARGE, X6LARGE, 3X-Large, 4X-Large, 5X-Large, 6X-Large, 3X-LARGE, 4X-LARGE, 5X-LARGE, 6X-LARGE, X3LARGE, 3XLARGE, 4XLARGE, 5XLARGE, 6XLARGE]
                 type: string

@@ -1,7 +1,7 @@
 # Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
 
-# Install and upgrade them with the chart freehold. Turn it off if you install freehold-crds alone.
+# Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately.
 enabled: true
 
-# Leave them, and with them all resources and claims, in place on uninstall.
+# Keep the CRDs on uninstall, and with them all resources and claims.
 keep: true

@@ -32,8 +32,8 @@ spec:
     - name: FQN
       jsonPath: .spec.identity.fqn
       type: string
-    - name: EVIDENCE
-      jsonPath: .spec.evidence.how
+    - name: ORIGIN
+      jsonPath: .spec.ownership.origin
       type: string
     - name: AGE
       jsonPath: .metadata.creationTimestamp
@@ -41,7 +41,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: Who owns one object in Snowflake or PostgreSQL. Written by Freehold alone.
+        description: Records which resource owns an object in Snowflake or PostgreSQL. Only Freehold writes Claims.
         required:
         - spec
         properties:
@@ -52,29 +52,30 @@ spec:
           metadata:
             type: object
           spec:
-            description: Who owns one object in Snowflake or PostgreSQL. Written by Freehold alone.
+            description: Records which resource owns an object in Snowflake or PostgreSQL. Only Freehold writes Claims.
             properties:
               identity:
-                description: The object.
+                description: The claimed object.
                 properties:
                   account:
-                    description: The account that an object lives in.
+                    description: Account that contains the object.
                     properties:
                       key:
-                        description: CURRENT_REGION() and CURRENT_ACCOUNT() as the server printed them, joined by a dot.
+                        description: Unique key of the account. For Snowflake, CURRENT_REGION() and CURRENT_ACCOUNT() joined
+                          by a dot.
                         type: string
                       name:
-                        description: ORGANIZATION.ACCOUNT, for people.
+                        description: Display name of the account. For Snowflake, ORGANIZATION.ACCOUNT.
                         type: string
                     required:
                     - key
                     - name
                     type: object
                   namespaceClass:
-                    description: Name space that the object's name lives in, for example DATABASE.
+                    description: Class of objects among which the name is unique, such as DATABASE.
                     type: string
                   fqn:
-                    description: The fully-qualified name.
+                    description: Fully qualified name of the object.
                     type: string
                 required:
                 - account
@@ -82,28 +83,29 @@ spec:
                 - fqn
                 type: object
               holder:
-                description: Its owner.
+                description: The resource that owns the object.
                 properties:
                   group:
-                    description: Its API group.
+                    description: API group of the holder.
                     type: string
                   kind:
-                    description: Its kind.
+                    description: Kind of the holder.
                     type: string
                   namespace:
-                    description: Its namespace.
+                    description: Namespace of the holder.
                     type: string
                   name:
-                    description: Its name.
+                    description: Name of the holder.
                     type: string
                   uid:
-                    description: 'For information: a resource that was deleted and applied again is the same holder.'
+                    description: 'UID of the holder. Informational only: a resource that is deleted and applied again is the
+                      same holder.'
                     type: string
                   since:
                     format: date-time
                     type: string
-                    description: API server's time of the last change of holder; absent while the first holder is the only
-                      one so far, whose time is the claim's creationTimestamp.
+                    description: Time at which the holder last changed, on the API server's clock. Unset for the first holder,
+                      whose time is the Claim's creationTimestamp.
                 required:
                 - group
                 - kind
@@ -111,99 +113,101 @@ spec:
                 - name
                 - uid
                 type: object
-              evidence:
-                description: How it came to be ours; absent until it was created or adopted.
+              ownership:
+                description: Proof of ownership. Unset until the object is created or adopted.
                 properties:
-                  how:
-                    description: Whether Freehold made it, or took over one that was there.
+                  origin:
+                    description: Whether Freehold created the object or adopted an existing one.
                     enum:
                     - created
                     - adopted
                     type: string
                   createdOn:
-                    description: The object's created_on in Snowflake, which tells this incarnation from any other.
+                    description: The object's created_on time in Snowflake. Distinguishes it from other objects that had the
+                      same name.
                     format: date-time
                     type: string
                   role:
-                    description: Role that created or adopted it; of an object of Kubernetes' own, the field manager.
+                    description: Role that created or adopted the object. For a Kubernetes object, the field manager.
                     type: string
                   time:
-                    description: When that was, by Snowflake's clock, or the API server's.
+                    description: Time of the creation or adoption, on the clock of Snowflake or the API server.
                     format: date-time
                     type: string
                   provider:
                     type: string
-                    description: 'The ProviderConfig that allowed it, as namespace/name: by that one, and in that role, the
-                      object may be dropped whatever it allows by then.'
+                    description: ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always
+                      be dropped with this ProviderConfig and role, even if the allowlists have changed since.
                   uid:
                     type: string
-                    description: uid of an object of Kubernetes' own, or oid of one in PostgreSQL, which tells this incarnation
-                      from any other.
+                    description: UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects
+                      that had the same name.
                   forceNew:
                     type: string
-                    description: 'The annotation freehold.dev/force-new of the resource that it was created for: an order
-                      that is carried out.'
-                  holds:
+                    description: Value of the resource's freehold.dev/force-new annotation when the object was created. Marks
+                      that request as completed.
+                  valueHashes:
                     items:
                       type: string
                     type: array
-                    description: Hashes of what is in a slot by our doing, the later in place of the earlier. Where Snowflake
-                      doesn't tell when a slot was filled, they tell what is ours from what others have put there.
+                    description: Hashes of the values that Freehold set in a binding, where a later value replaces an earlier
+                      one. They distinguish Freehold's values from external changes if Snowflake does not report when the
+                      binding was set.
                   statements:
                     items:
                       type: string
                     type: array
-                    description: Hashes of the statements that were run, where the resource stands for their effect.
+                    description: Hashes of the executed statements, for a resource that manages the effect of statements.
                 required:
-                - how
+                - origin
                 - createdOn
                 - role
                 - time
                 type: object
-              mark:
-                description: The latest attempt to create it.
+              createAttempt:
+                description: The latest attempt to create the object.
                 properties:
                   attempt:
-                    description: Number of the latest attempt, from 1.
+                    description: Number of the latest attempt, starting at 1.
                     type: integer
                     format: int64
-                  since:
+                  pendingSince:
                     format: date-time
                     type: string
-                    description: Snowflake's time of the oldest attempt whose outcome is unknown; absent when none is.
-                  until:
+                    description: Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all outcomes
+                      are known.
+                  deadline:
                     format: date-time
                     type: string
-                    description: 'Snowflake''s time by which the latest of these has had its effect, if any: what is made
-                      later is another''s.'
+                    description: Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's
+                      clock. An object created later was not created by them.
                   outcome:
-                    description: Of the latest attempt; `sent` means unknown.
+                    description: Outcome of the latest attempt. `sent` means that it is unknown.
                     enum:
                     - sent
                     - refused
                     - done
                     type: string
-                  holds:
+                  valueHashes:
                     items:
                       type: string
                     type: array
-                    description: Hashes of what attempts whose outcome is unknown put into a slot.
+                    description: Hashes of the values that attempts with an unknown outcome may have set in a binding.
                 required:
                 - attempt
                 - outcome
                 type: object
               intent:
-                description: A destructive statement under way.
+                description: A destructive statement that is in progress.
                 properties:
                   statement:
-                    description: What it is; RECREATE is a DROP that another CREATE follows.
+                    description: Type of the statement. RECREATE is a DROP followed by a CREATE.
                     enum:
                     - DROP
-                    - REVOKE
                     - RECREATE
                     type: string
                   createdOn:
-                    description: The incarnation that it is meant for.
+                    description: The created_on time of the object that the statement targets.
                     format: date-time
                     type: string
                 required:
@@ -211,53 +215,52 @@ spec:
                 - createdOn
                 type: object
               progress:
-                description: Statements that are run one by one; absent when all have been.
+                description: Progress of statements that are run one at a time. Unset once all have completed.
                 properties:
                   purpose:
-                    description: Which field of the manifest the text is from.
+                    description: Spec field that contains the script.
                     enum:
                     - execute
                     - update
                     - revert
                     type: string
-                  done:
-                    description: Hashes of those that have run.
+                  completed:
+                    description: Hashes of the completed statements.
                     items:
                       type: string
                     type: array
                     default: []
-                  sent:
+                  inFlight:
                     type: string
-                    description: Hash of the next one, which was sent and whose outcome is unknown; absent when none is.
+                    description: Hash of the statement that was sent and has an unknown outcome. Unset if there is none.
                   since:
                     format: date-time
                     type: string
-                    description: API server's time at which that was sent.
-                  telling:
-                    description: Whether a look right before that has shown that its effect wasn't there, so that another
-                      look tells.
+                    description: Time at which that statement was sent, on the API server's clock.
+                  verifiable:
+                    description: True if the statement's effect was observed to be absent just before it was sent, so that
+                      another observation can determine the outcome.
                     type: boolean
                     default: false
                 required:
                 - purpose
                 type: object
-              listing:
-                description: What becomes of a database in PostgreSQL once its holder no longer lists it.
+              retention:
+                description: Retention settings for a PostgreSQL database, used once its holder no longer lists it.
                 properties:
                   uid:
-                    description: Of the resource that said it; it counts for no other.
+                    description: UID of the resource that the settings came from. They apply only to that resource.
                     type: string
                   generation:
                     type: integer
-                    description: Latest generation of the spec that was seen to list the object; absent once that is on its
-                      way out.
+                    description: Latest generation of the spec that listed the object. Unset once the object is being removed.
                     format: int64
                   deletionPolicy:
                     enum:
                     - Delete
                     - Retain
                     type: string
-                    description: What becomes of the object; absent for the default.
+                    description: Whether the object is deleted or retained. Unset for the default.
                 required:
                 - uid
                 type: object
@@ -265,8 +268,8 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Quoted names of what was suspended for a change and is to run again, whatever comes of that;
-                  absent when nothing is. Written before the first of them is suspended.
+                description: Quoted names of the objects that were suspended for a change and must be resumed, whether or
+                  not it succeeds. Written before the first one is suspended. Unset if there are none.
             required:
             - identity
             - holder

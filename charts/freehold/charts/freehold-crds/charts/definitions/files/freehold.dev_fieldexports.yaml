@@ -51,8 +51,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: One value of a resource's status, kept up to date in a key of a ConfigMap or Secret for those who need
-          it.
+        description: Copies one value from a resource's status to a key in a ConfigMap or Secret and keeps it up to date.
         required:
         - spec
         properties:
@@ -63,17 +62,16 @@ spec:
           metadata:
             type: object
           spec:
-            description: One value of a resource's status, kept up to date in a key of a ConfigMap or Secret for those who
-              need it.
+            description: Copies one value from a resource's status to a key in a ConfigMap or Secret and keeps it up to date.
             properties:
               from:
-                description: The value.
+                description: Status field to export.
                 properties:
                   resource:
-                    description: The resource.
+                    description: Resource to read the value from. It must be in the same namespace.
                     properties:
                       kind:
-                        description: Kind of the resource. Can't be changed.
+                        description: Kind of the source resource. Can't be changed.
                         enum:
                         - AccountRole
                         - AccountRoleAssignment
@@ -134,8 +132,8 @@ spec:
                     - name
                     type: object
                   path:
-                    description: 'Field of its status, names with dots between them: `.status.showOutput.name`. What is no
-                      text is exported as JSON; an item of a list can''t be named.'
+                    description: Dot-separated path of the status field, such as `.status.showOutput.name`. Values other than
+                      strings are exported as JSON. List indexes are not supported.
                     maxLength: 255
                     pattern: ^\.status\.[^.\[]+(\.[^.\[]+)*$
                     type: string
@@ -144,10 +142,11 @@ spec:
                 - path
                 type: object
               to:
-                description: The place.
+                description: ConfigMap or Secret key to write, in the same namespace.
                 properties:
                   kind:
-                    description: ConfigMap or Secret. Sensitive fields go to Secrets alone. Can't be changed.
+                    description: 'Kind of the target: ConfigMap or Secret. Sensitive fields can only be exported to a Secret.
+                      Can''t be changed.'
                     enum:
                     - ConfigMap
                     - Secret
@@ -157,8 +156,8 @@ spec:
                       message: 'kind can''t be changed: it is part of what the object is; make another resource, and delete
                         this one when it isn''t needed'
                   name:
-                    description: Its name. It is made if there is none, and goes with the last key if it was made so. Can't
-                      be changed.
+                    description: Name of the target. If it does not exist, Freehold creates it and deletes it again when its
+                      last key is removed. Can't be changed.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -167,7 +166,7 @@ spec:
                       message: 'name can''t be changed: it is part of what the object is; make another resource, and delete
                         this one when it isn''t needed'
                   key:
-                    description: Key in its data. One that is there already is left alone. Can't be changed.
+                    description: Data key to write. A key that already exists is not overwritten. Can't be changed.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[-._a-zA-Z0-9]+$
@@ -182,7 +181,8 @@ spec:
                 - key
                 type: object
               refreshInterval:
-                description: Time between looks at the place; the value itself is followed at once. 10s to 24h.
+                description: Interval at which the target is checked, from 10s to 24h. Changes to the source value are exported
+                  immediately.
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
                 type: string
@@ -197,42 +197,42 @@ spec:
               message: refreshInterval must be from 10s to 24h
               fieldPath: .refreshInterval
           status:
-            description: What was exported last.
+            description: State of the last export.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -242,16 +242,17 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               lastExportedValueHash:
                 type: string
-                description: sha256 of the value, in hex.
+                description: Hex-encoded SHA-256 hash of the last exported value.
               target:
                 type: string
-                description: 'The place, once something is to be written there: kind, name and key.'
+                description: Kind, name and key of the target. Set once there is a value to write.
             type: object
             default:
               observedGeneration: -1

@@ -54,7 +54,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: What clusters of this class are like, as long as they don't say otherwise, and how they are run.
+        description: Default settings and provisioner configuration for PostgresClusters.
         required:
         - spec
         properties:
@@ -65,10 +65,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: What clusters of this class are like, as long as they don't say otherwise, and how they are run.
+            description: Default settings and provisioner configuration for PostgresClusters.
             properties:
               provisioner:
-                description: 'What runs the clusters: postgresql.cnpg.io, which is CloudNativePG. Can''t be changed.'
+                description: Operator that runs the clusters. The only value is postgresql.cnpg.io (CloudNativePG). Can't
+                  be changed.
                 type: string
                 enum:
                 - postgresql.cnpg.io
@@ -77,18 +78,19 @@ spec:
                   message: 'provisioner can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               config:
-                description: Settings that clusters may override. Clusters rely on them; make another class for others. Can't
-                  be changed.
+                description: Default settings, which clusters may override. Existing clusters depend on them, so create a
+                  new class to use other defaults. Can't be changed.
                 properties:
                   instances:
-                    description: 'Number of servers: one primary, the others its standbys.'
+                    description: Number of PostgreSQL instances, from 1 to 10. One is the primary and the rest are standbys.
+                      Defaults to 1.
                     maximum: 10
                     minimum: 1
                     type: integer
                     format: int64
                     default: 1
                   storage:
-                    description: Size of each server's volume.
+                    description: Size of each instance's data volume. Defaults to 50Gi.
                     maxLength: 32
                     pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
@@ -97,11 +99,11 @@ spec:
                     maxLength: 32
                     pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
-                    description: Size of a volume of its own for the write-ahead log of each server. It can be added later,
-                      can only grow, and can't be removed.
+                    description: Size of a separate write-ahead log (WAL) volume for each instance. It can be added later,
+                      but cannot be decreased or removed.
                   postgresVersion:
-                    description: 'Version of PostgreSQL: `17` for its latest minor release, or `17.6`. Clusters can''t have
-                      an older one.'
+                    description: PostgreSQL version, either a major version such as `17` (latest minor release) or an exact
+                      one such as `17.6`. Clusters cannot use an older version. Defaults to `18`.
                     maxLength: 8
                     pattern: ^[0-9]+(\.[0-9]+)?$
                     type: string
@@ -110,14 +112,14 @@ spec:
                     maxLength: 512
                     minLength: 1
                     type: string
-                    description: Image in place of CloudNativePG's own for that version. It has a tag, whose major version
-                      is that one.
+                    description: Container image to use instead of the CloudNativePG default. Its tag must start with the
+                      major version in postgresVersion.
                   imagePullSecrets:
                     items:
-                      description: Something in the same namespace.
+                      description: Reference to an object in the same namespace.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -126,14 +128,14 @@ spec:
                       type: object
                     maxItems: 50
                     type: array
-                    description: Secrets that images are pulled with, in the cluster's namespace.
+                    description: Secrets for pulling images, in the cluster's namespace.
                   resources:
-                    description: What each server gets of its node.
+                    description: Compute resources of each instance.
                     properties:
                       requests:
                         maxProperties: 50
                         type: object
-                        description: What is set aside for it.
+                        description: Minimum compute resources reserved for each instance.
                         additionalProperties:
                           maxLength: 32
                           pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
@@ -141,35 +143,35 @@ spec:
                       limits:
                         maxProperties: 50
                         type: object
-                        description: What it can't exceed.
+                        description: Maximum compute resources that each instance may use.
                         additionalProperties:
                           maxLength: 32
                           pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                       claims:
                         items:
-                          description: A claim for a device.
+                          description: Reference to a resource claim for a device.
                           properties:
                             name:
-                              description: Name of the claim.
+                              description: Name of the resource claim.
                               maxLength: 63
                               minLength: 1
                               type: string
                             request:
                               maxLength: 63
                               type: string
-                              description: Which of its requests; by default all.
+                              description: Name of a request in the claim. By default all requests are used.
                           required:
                           - name
                           type: object
                         maxItems: 50
                         type: array
-                        description: Devices that it uses.
+                        description: Resource claims for the devices that each instance uses.
                     type: object
                   postgresqlConfig:
                     maxProperties: 500
                     type: object
-                    description: Parameters of PostgreSQL (postgresql.conf). CloudNativePG sets some itself; those are refused.
+                    description: PostgreSQL parameters (postgresql.conf). Parameters that CloudNativePG manages are rejected.
                     additionalProperties:
                       maxLength: 4096
                       type: string
@@ -180,53 +182,55 @@ spec:
                       type: string
                     maxItems: 200
                     type: array
-                    description: 'Lines of pg_hba.conf: who may connect from where, and how they prove who they are. They
-                      come before CloudNativePG''s own last line.'
+                    description: Client authentication rules (pg_hba.conf), one line per item. They are inserted before CloudNativePG's
+                      default rule.
                   connectionPooler:
-                    description: Connection poolers in front of the cluster. How they are set up is the class's matter.
+                    description: Enables connection poolers for the cluster. The class defines their configuration.
                     properties:
                       enabled:
                         type: boolean
-                        description: Whether there are any. By default not.
+                        description: Enables connection poolers. Defaults to false.
                       readWrite:
                         type: boolean
-                        description: Whether there is one to the primary. By default there is.
+                        description: Enables the pooler for the primary. Defaults to true.
                       readOnly:
                         type: boolean
-                        description: Whether there is one to the standbys. By default there is wherever there are standbys.
+                        description: Enables the pooler for the standbys. Defaults to true if the cluster has standbys.
                     type: object
                   backup:
-                    description: Backups. Where they go is the class's matter.
+                    description: Backup schedule. The class defines the backup destinations.
                     properties:
                       enabled:
                         type: boolean
-                        description: Whether any are taken. By default not.
+                        description: Enables backups. Defaults to false.
                       schedule:
                         maxLength: 128
                         pattern: ^(\S+\s+){4}\S+$
                         type: string
-                        description: 'When, as a cron expression of five fields, in UTC: `0 2 * * *` is every night at two.'
+                        description: Backup schedule as a five-field cron expression in UTC. For example, `0 2 * * *` runs
+                          daily at 02:00.
                     type: object
                   synchronousReplication:
-                    description: Standbys that commits wait for. By default none.
+                    description: Synchronous replication settings. By default replication is asynchronous.
                     properties:
                       method:
-                        description: Whether any of the standbys will do, or the first ones in their order.
+                        description: 'Method for choosing synchronous standbys: any (the default) uses a quorum, and first
+                          uses priority order.'
                         enum:
                         - any
                         - first
                         type: string
                         default: any
                       number:
-                        description: How many standbys a commit waits for; fewer than there are instances. 0 for none, whatever
-                          the class says.
+                        description: Number of standbys that must confirm each commit. Must be less than instances. 0 disables
+                          synchronous replication, even if the class enables it.
                         maximum: 9
                         minimum: 0
                         type: integer
                         format: int64
                       dataDurability:
-                        description: 'What happens while there are too few standbys: commits wait, or do with those that there
-                          are.'
+                        description: Behavior when too few standbys are available. With required (the default), commits wait.
+                          With preferred, commits proceed with the available standbys.
                         enum:
                         - required
                         - preferred
@@ -236,21 +240,21 @@ spec:
                     - number
                     type: object
                   monitoring:
-                    description: What is scraped by Prometheus.
+                    description: Prometheus scraping for clusters of this class.
                     properties:
                       postgresqlMetrics:
-                        description: The servers, at port 9187.
+                        description: Scraping of the PostgreSQL instances on port 9187.
                         properties:
                           enabled:
-                            description: Whether there are.
+                            description: Adds Prometheus scrape annotations to the pods. Defaults to false.
                             type: boolean
                             default: false
                         type: object
                       connectionPoolerMetrics:
-                        description: The connection poolers, at port 9127.
+                        description: Scraping of the connection poolers on port 9127.
                         properties:
                           enabled:
-                            description: Whether there are.
+                            description: Adds Prometheus scrape annotations to the pods. Defaults to false.
                             type: boolean
                             default: false
                         type: object
@@ -290,27 +294,30 @@ spec:
                   storage: 50Gi
                   postgresVersion: '18'
               cnpg:
-                description: How CloudNativePG runs the clusters.
+                description: CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the
+                  class.
                 properties:
                   primaryUpdateMethod:
-                    description: 'How the primary is updated: restarted, or after a standby has taken over, which needs one.'
+                    description: 'Method for updating the primary: restart (the default) restarts it in place, and switchover
+                      first promotes a standby. switchover requires at least two instances.'
                     enum:
                     - restart
                     - switchover
                     type: string
                     default: restart
                   connectionPooler:
-                    description: How connection poolers are set up. Needed by clusters that have any.
+                    description: Configuration of the connection poolers. Required if a cluster enables poolers.
                     properties:
                       instances:
-                        description: Number of poolers of each sort.
+                        description: Number of PgBouncer pods in each pooler, from 1 to 10. Defaults to 3.
                         maximum: 10
                         minimum: 1
                         type: integer
                         format: int64
                         default: 3
                       mode:
-                        description: How long a client keeps its connection to the server. CloudNativePG has no mode statement.
+                        description: Pool mode, which determines how long a client keeps a server connection. Defaults to
+                          transaction. CloudNativePG does not support statement mode.
                         enum:
                         - session
                         - transaction
@@ -319,68 +326,69 @@ spec:
                       config:
                         maxProperties: 500
                         type: object
-                        description: Parameters of PgBouncer, of those that CloudNativePG takes.
+                        description: PgBouncer parameters. Only those supported by CloudNativePG are allowed.
                         additionalProperties:
                           maxLength: 4096
                           type: string
                     type: object
                   backup:
-                    description: Where backups go. Needed by clusters that take any.
+                    description: Backup destinations. Required if a cluster enables backups.
                     properties:
                       target:
-                        description: Which server backups are taken from.
+                        description: Instance from which backups are taken. Defaults to prefer-standby.
                         enum:
                         - primary
                         - prefer-standby
                         type: string
                         default: prefer-standby
                       volumeSnapshot:
-                        description: 'Snapshots of volumes: fast, but without the log nothing between two of them can be had
-                          back.'
+                        description: Volume snapshot backups. They are fast, but do not allow point-in-time recovery without
+                          a WAL archive.
                         properties:
                           className:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: VolumeSnapshotClass of the data; by default the storage driver's own.
+                            description: VolumeSnapshotClass for the data volume. Defaults to the storage driver's default
+                              class.
                           walClassName:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: VolumeSnapshotClass of the volumes for the write-ahead log; by default that of the
-                              data.
+                            description: VolumeSnapshotClass for the write-ahead log (WAL) volume. Defaults to className.
                           snapshotOwnerReference:
-                            description: Whether snapshots go with the cluster, or outlive it.
+                            description: Owner of the snapshots. With cluster, they are deleted with the cluster. With none
+                              (the default), they are kept.
                             enum:
                             - none
                             - cluster
                             type: string
                             default: none
                           online:
-                            description: Whether snapshots are taken while the server runs.
+                            description: Whether snapshots are taken while the instance is running. Defaults to true.
                             type: boolean
                             default: true
                           labels:
                             maxProperties: 500
                             type: object
-                            description: Labels of the snapshots.
+                            description: Labels added to the snapshots.
                             additionalProperties:
                               maxLength: 4096
                               type: string
                           annotations:
                             maxProperties: 500
                             type: object
-                            description: Annotations of the snapshots.
+                            description: Annotations added to the snapshots.
                             additionalProperties:
                               maxLength: 4096
                               type: string
                         type: object
                       barmanObjectStore:
-                        description: 'Object storage: any moment since the first backup can be had back.'
+                        description: Backups to object storage. They allow recovery to any point in time after the first backup.
                         properties:
                           destinationPath:
-                            description: Where backups lie, as s3://bucket/path. Each cluster has the folder namespace/name
-                              below it.
+                            description: Location of the backups, in the form s3://bucket/path. Each cluster uses the subfolder
+                              namespace/name.
                             maxLength: 1024
                             minLength: 1
                             type: string
@@ -388,20 +396,20 @@ spec:
                             maxLength: 1024
                             minLength: 1
                             type: string
-                            description: URL of the storage; by default that of AWS.
+                            description: Endpoint URL of the object storage. Defaults to AWS S3.
                           s3Credentials:
-                            description: Keys for it, from Secrets in each cluster's own namespace.
+                            description: Credentials for the object storage. The Secrets are read from each cluster's namespace.
                             properties:
                               accessKeyId:
-                                description: The access key's id.
+                                description: Secret key that contains the access key ID.
                                 properties:
                                   name:
-                                    description: Its name.
+                                    description: Name of the object.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                   key:
-                                    description: Key in its data.
+                                    description: Key in the object's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
@@ -410,15 +418,15 @@ spec:
                                 - key
                                 type: object
                               secretAccessKey:
-                                description: The access key itself.
+                                description: Secret key that contains the secret access key.
                                 properties:
                                   name:
-                                    description: Its name.
+                                    description: Name of the object.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                   key:
-                                    description: Key in its data.
+                                    description: Key in the object's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
@@ -431,7 +439,7 @@ spec:
                             - secretAccessKey
                             type: object
                           wal:
-                            description: How the write-ahead log is stored.
+                            description: Settings for the write-ahead log (WAL) archive.
                             properties:
                               compression:
                                 enum:
@@ -439,19 +447,20 @@ spec:
                                 - bzip2
                                 - snappy
                                 type: string
-                                description: How it is compressed. By default not.
+                                description: Compression algorithm for WAL files. By default they are not compressed.
                               encryption:
                                 enum:
                                 - AES256
                                 - aws:kms
                                 type: string
-                                description: How the storage encrypts it. By default as the bucket says.
+                                description: Server-side encryption for WAL files. Defaults to the bucket's setting.
                             type: object
                           retentionPolicy:
                             maxLength: 8
                             pattern: ^[1-9][0-9]*d$
                             type: string
-                            description: How long backups are kept, as `30d`. By default for ever.
+                            description: Retention period of backups in days, for example `30d`. By default backups are kept
+                              forever.
                         required:
                         - destinationPath
                         - s3Credentials
@@ -461,58 +470,59 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: StorageClass of the volumes; by default the installation's default.
+                    description: StorageClass of the data volumes. Defaults to the default StorageClass.
                   walStorageClass:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: StorageClass of the volumes for the write-ahead log; by default the installation's default.
+                    description: StorageClass of the write-ahead log (WAL) volumes. Defaults to the default StorageClass.
                   affinity:
-                    description: Nodes for the servers, and how far these keep from one another.
+                    description: Node selection and pod anti-affinity for the instances.
                     properties:
                       enablePodAntiAffinity:
                         type: boolean
-                        description: Whether servers keep away from one another. By default they do.
+                        description: Whether instances are scheduled in different topology domains. Defaults to true.
                       topologyKey:
                         maxLength: 317
                         minLength: 1
                         type: string
-                        description: Label of nodes within whose values they keep away; by default kubernetes.io/hostname.
+                        description: Node label that defines the topology domains for anti-affinity. Defaults to kubernetes.io/hostname.
                       podAntiAffinityType:
                         enum:
                         - preferred
                         - required
                         type: string
-                        description: Whether a server waits where that can't be had. By default it doesn't.
+                        description: With required, an instance stays pending if anti-affinity cannot be satisfied. Defaults
+                          to preferred.
                       nodeSelector:
                         maxProperties: 500
                         type: object
-                        description: Labels that nodes must have.
+                        description: Labels that a node must have.
                         additionalProperties:
                           maxLength: 4096
                           type: string
                       nodeAffinity:
-                        description: Nodes that are required or preferred.
+                        description: Node affinity rules for the instances.
                         properties:
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: Nodes that alone will do.
+                            description: Nodes on which the instances must be scheduled.
                             properties:
                               nodeSelectorTerms:
-                                description: Terms of which one must hold.
+                                description: Node selector terms. A node must match at least one.
                                 items:
-                                  description: Requirements on a node that must all hold.
+                                  description: Requirements that a node must all meet.
                                   properties:
                                     matchExpressions:
                                       items:
-                                        description: One requirement on a label or field.
+                                        description: A requirement on a node label or field.
                                         properties:
                                           key:
-                                            description: The label or field.
+                                            description: Label key or field name.
                                             maxLength: 317
                                             minLength: 1
                                             type: string
                                           operator:
-                                            description: How its value is compared.
+                                            description: Relationship between the key and the values.
                                             enum:
                                             - In
                                             - NotIn
@@ -527,25 +537,25 @@ spec:
                                               type: string
                                             maxItems: 100
                                             type: array
-                                            description: What it is compared with.
+                                            description: Values to compare with.
                                         required:
                                         - key
                                         - operator
                                         type: object
                                       maxItems: 50
                                       type: array
-                                      description: Of its labels.
+                                      description: Requirements on node labels.
                                     matchFields:
                                       items:
-                                        description: One requirement on a label or field.
+                                        description: A requirement on a node label or field.
                                         properties:
                                           key:
-                                            description: The label or field.
+                                            description: Label key or field name.
                                             maxLength: 317
                                             minLength: 1
                                             type: string
                                           operator:
-                                            description: How its value is compared.
+                                            description: Relationship between the key and the values.
                                             enum:
                                             - In
                                             - NotIn
@@ -560,14 +570,14 @@ spec:
                                               type: string
                                             maxItems: 100
                                             type: array
-                                            description: What it is compared with.
+                                            description: Values to compare with.
                                         required:
                                         - key
                                         - operator
                                         type: object
                                       maxItems: 50
                                       type: array
-                                      description: Of its fields.
+                                      description: Requirements on node fields.
                                   type: object
                                 maxItems: 50
                                 minItems: 1
@@ -577,28 +587,28 @@ spec:
                             type: object
                           preferredDuringSchedulingIgnoredDuringExecution:
                             items:
-                              description: Nodes that are preferred.
+                              description: A weighted preference for nodes.
                               properties:
                                 weight:
-                                  description: How much.
+                                  description: Weight of the preference, from 1 to 100.
                                   maximum: 100
                                   minimum: 1
                                   type: integer
                                   format: int64
                                 preference:
-                                  description: Which ones.
+                                  description: Node selector term that preferred nodes match.
                                   properties:
                                     matchExpressions:
                                       items:
-                                        description: One requirement on a label or field.
+                                        description: A requirement on a node label or field.
                                         properties:
                                           key:
-                                            description: The label or field.
+                                            description: Label key or field name.
                                             maxLength: 317
                                             minLength: 1
                                             type: string
                                           operator:
-                                            description: How its value is compared.
+                                            description: Relationship between the key and the values.
                                             enum:
                                             - In
                                             - NotIn
@@ -613,25 +623,25 @@ spec:
                                               type: string
                                             maxItems: 100
                                             type: array
-                                            description: What it is compared with.
+                                            description: Values to compare with.
                                         required:
                                         - key
                                         - operator
                                         type: object
                                       maxItems: 50
                                       type: array
-                                      description: Of its labels.
+                                      description: Requirements on node labels.
                                     matchFields:
                                       items:
-                                        description: One requirement on a label or field.
+                                        description: A requirement on a node label or field.
                                         properties:
                                           key:
-                                            description: The label or field.
+                                            description: Label key or field name.
                                             maxLength: 317
                                             minLength: 1
                                             type: string
                                           operator:
-                                            description: How its value is compared.
+                                            description: Relationship between the key and the values.
                                             enum:
                                             - In
                                             - NotIn
@@ -646,14 +656,14 @@ spec:
                                               type: string
                                             maxItems: 100
                                             type: array
-                                            description: What it is compared with.
+                                            description: Values to compare with.
                                         required:
                                         - key
                                         - operator
                                         type: object
                                       maxItems: 50
                                       type: array
-                                      description: Of its fields.
+                                      description: Requirements on node fields.
                                   type: object
                               required:
                               - weight
@@ -661,84 +671,86 @@ spec:
                               type: object
                             maxItems: 50
                             type: array
-                            description: Nodes that are preferred.
+                            description: Nodes that the scheduler prefers.
                         type: object
                       tolerations:
                         items:
-                          description: A taint that is put up with.
+                          description: A toleration for node taints.
                           properties:
                             key:
                               maxLength: 317
                               minLength: 1
                               type: string
-                              description: Key of the taint; without one, all keys, with operator Exists.
+                              description: Taint key to match. If omitted with operator Exists, all keys match.
                             operator:
                               enum:
                               - Exists
                               - Equal
                               type: string
-                              description: Whether the taint's value counts. By default it does.
+                              description: Equal (the default) matches the taint's value. Exists matches any value.
                             value:
                               maxLength: 63
                               type: string
-                              description: The taint's value.
+                              description: Taint value to match.
                             effect:
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                               type: string
-                              description: Effect of the taint; by default any.
+                              description: Taint effect to match. By default all effects match.
                             tolerationSeconds:
                               type: integer
-                              description: How long NoExecute is put up with; by default for ever.
+                              description: Number of seconds for which a NoExecute taint is tolerated. By default it is tolerated
+                                forever.
                               format: int64
                           type: object
                         maxItems: 50
                         type: array
-                        description: Taints of nodes that are put up with.
+                        description: Node taints that the instances tolerate.
                     type: object
                   topologySpreadConstraints:
                     items:
-                      description: How evenly servers are spread.
+                      description: A constraint on spreading the instances across topology domains.
                       properties:
                         maxSkew:
-                          description: By how many they may differ.
+                          description: Maximum difference in the number of matching pods between domains.
                           minimum: 1
                           type: integer
                           format: int64
                         topologyKey:
-                          description: Label of nodes over whose values they are spread.
+                          description: Node label that defines the topology domains.
                           maxLength: 317
                           minLength: 1
                           type: string
                         whenUnsatisfiable:
-                          description: Whether a server waits where that can't be had.
+                          description: Whether an instance stays pending (DoNotSchedule) or is scheduled (ScheduleAnyway)
+                            if the constraint cannot be satisfied.
                           enum:
                           - DoNotSchedule
                           - ScheduleAnyway
                           type: string
                         labelSelector:
-                          description: Pods that are counted.
+                          description: Selects the pods that are counted in each domain.
                           properties:
                             matchLabels:
                               maxProperties: 500
                               type: object
-                              description: Exact values.
+                              description: Labels that a pod must have.
                               additionalProperties:
                                 maxLength: 4096
                                 type: string
                             matchExpressions:
                               items:
-                                description: One requirement on a label of a pod.
+                                description: A requirement on a pod label.
                                 properties:
                                   key:
-                                    description: The label.
+                                    description: Label key.
                                     maxLength: 317
                                     minLength: 1
                                     type: string
                                   operator:
-                                    description: How its value is compared.
+                                    description: Relationship between the key and the values.
                                     enum:
                                     - In
                                     - NotIn
@@ -751,14 +763,14 @@ spec:
                                       type: string
                                     maxItems: 100
                                     type: array
-                                    description: What it is compared with.
+                                    description: Values to compare with.
                                 required:
                                 - key
                                 - operator
                                 type: object
                               maxItems: 50
                               type: array
-                              description: Requirements that must all hold.
+                              description: Label requirements that a pod must all meet.
                           type: object
                         matchLabelKeys:
                           items:
@@ -767,24 +779,26 @@ spec:
                             type: string
                           maxItems: 100
                           type: array
-                          description: Labels by whose values pods are counted apart.
+                          description: Pod label keys. Only pods with the same values as the new pod are counted.
                         minDomains:
                           minimum: 1
                           type: integer
-                          description: How many values there must be at least.
+                          description: Minimum number of eligible domains.
                           format: int64
                         nodeAffinityPolicy:
                           enum:
                           - Honor
                           - Ignore
                           type: string
-                          description: Whether only nodes count that the servers may run on. By default so.
+                          description: With Honor (the default), only nodes that match the node affinity and node selector
+                            are counted. With Ignore, all nodes are counted.
                         nodeTaintsPolicy:
                           enum:
                           - Honor
                           - Ignore
                           type: string
-                          description: Whether nodes count whose taints aren't put up with. By default they do.
+                          description: With Honor, nodes with untolerated taints are not counted. With Ignore (the default),
+                            all nodes are counted.
                       required:
                       - maxSkew
                       - topologyKey
@@ -792,13 +806,13 @@ spec:
                       type: object
                     maxItems: 20
                     type: array
-                    description: How evenly servers are spread.
+                    description: Constraints on spreading the instances across topology domains.
                 type: object
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Where
-                  certificates come from.'
+                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Source
+                  of the server certificates.'
             required:
             - provisioner
             type: object
@@ -826,42 +840,42 @@ spec:
               message: 'NotSupported: certificates are CloudNativePG''s own, and renewed by it; leave tls out'
               fieldPath: .tls
           status:
-            description: Whether the class can be used, and whether it is.
+            description: Observed state of the class.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -871,20 +885,21 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               phase:
                 type: string
-                description: Where it stands, in one word.
+                description: One-word summary of the resource's state.
               convergedGeneration:
                 type: integer
-                description: Generation of the spec that was brought about in full.
+                description: Most recent generation of the spec that was fully applied.
                 format: int64
               clusters:
                 type: integer
-                description: How many PostgresClusters are of this class. It isn't let go before there are none.
+                description: Number of PostgresClusters that use this class. Deletion is blocked until it is 0.
                 format: int64
             type: object
             default:

@@ -60,10 +60,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A PostgreSQL cluster. What it doesn''t set is its class''s to say; an empty list or map means that there
-          is none,
+        description: 'A PostgreSQL cluster. Unset fields are inherited from the class. An empty list or map overrides the
+          value in the
 
-          whatever the class has.'
+          class.'
         required:
         - spec
         properties:
@@ -74,43 +74,44 @@ spec:
           metadata:
             type: object
           spec:
-            description: A PostgreSQL cluster. What it doesn't set is its class's to say; an empty list or map means that
-              there is none, whatever the class has.
+            description: A PostgreSQL cluster. Unset fields are inherited from the class. An empty list or map overrides the
+              value in the class.
             properties:
               instances:
                 maximum: 10
                 minimum: 1
                 type: integer
-                description: 'Number of servers: one primary, the others its standbys.'
+                description: Number of PostgreSQL instances, from 1 to 10. One is the primary and the rest are standbys.
                 format: int64
               storage:
                 maxLength: 32
                 pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
-                description: Size of each server's volume. It can only grow.
+                description: Size of each instance's data volume. It cannot be decreased.
               walStorage:
                 maxLength: 32
                 pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
-                description: Size of a volume of its own for the write-ahead log of each server. It can be added later, can
-                  only grow, and can't be removed.
+                description: Size of a separate write-ahead log (WAL) volume for each instance. It can be added later, but
+                  cannot be decreased or removed.
               postgresVersion:
                 maxLength: 8
                 pattern: ^[0-9]+(\.[0-9]+)?$
                 type: string
-                description: 'Version of PostgreSQL: `17` for its latest minor release, or `17.6`.'
+                description: PostgreSQL version, either a major version such as `17` (latest minor release) or an exact one
+                  such as `17.6`.
               postgresImage:
                 maxLength: 512
                 minLength: 1
                 type: string
-                description: Image in place of CloudNativePG's own for that version. It has a tag, whose major version is
-                  that one.
+                description: Container image to use instead of the CloudNativePG default. Its tag must start with the major
+                  version in postgresVersion.
               imagePullSecrets:
                 items:
-                  description: Something in the same namespace.
+                  description: Reference to an object in the same namespace.
                   properties:
                     name:
-                      description: Its name.
+                      description: Name of the object.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -119,14 +120,14 @@ spec:
                   type: object
                 maxItems: 50
                 type: array
-                description: Secrets that images are pulled with, in the cluster's namespace.
+                description: Secrets for pulling images, in the cluster's namespace.
               resources:
-                description: What each server gets of its node.
+                description: Compute resources of each instance.
                 properties:
                   requests:
                     maxProperties: 50
                     type: object
-                    description: What is set aside for it.
+                    description: Minimum compute resources reserved for each instance.
                     additionalProperties:
                       maxLength: 32
                       pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
@@ -134,35 +135,35 @@ spec:
                   limits:
                     maxProperties: 50
                     type: object
-                    description: What it can't exceed.
+                    description: Maximum compute resources that each instance may use.
                     additionalProperties:
                       maxLength: 32
                       pattern: ^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$
                       x-kubernetes-int-or-string: true
                   claims:
                     items:
-                      description: A claim for a device.
+                      description: Reference to a resource claim for a device.
                       properties:
                         name:
-                          description: Name of the claim.
+                          description: Name of the resource claim.
                           maxLength: 63
                           minLength: 1
                           type: string
                         request:
                           maxLength: 63
                           type: string
-                          description: Which of its requests; by default all.
+                          description: Name of a request in the claim. By default all requests are used.
                       required:
                       - name
                       type: object
                     maxItems: 50
                     type: array
-                    description: Devices that it uses.
+                    description: Resource claims for the devices that each instance uses.
                 type: object
               postgresqlConfig:
                 maxProperties: 500
                 type: object
-                description: Parameters of PostgreSQL (postgresql.conf). CloudNativePG sets some itself; those are refused.
+                description: PostgreSQL parameters (postgresql.conf). Parameters that CloudNativePG manages are rejected.
                 additionalProperties:
                   maxLength: 4096
                   type: string
@@ -173,53 +174,55 @@ spec:
                   type: string
                 maxItems: 200
                 type: array
-                description: 'Lines of pg_hba.conf: who may connect from where, and how they prove who they are. They come
-                  before CloudNativePG''s own last line.'
+                description: Client authentication rules (pg_hba.conf), one line per item. They are inserted before CloudNativePG's
+                  default rule.
               connectionPooler:
-                description: Connection poolers in front of the cluster. How they are set up is the class's matter.
+                description: Enables connection poolers for the cluster. The class defines their configuration.
                 properties:
                   enabled:
                     type: boolean
-                    description: Whether there are any. By default not.
+                    description: Enables connection poolers. Defaults to false.
                   readWrite:
                     type: boolean
-                    description: Whether there is one to the primary. By default there is.
+                    description: Enables the pooler for the primary. Defaults to true.
                   readOnly:
                     type: boolean
-                    description: Whether there is one to the standbys. By default there is wherever there are standbys.
+                    description: Enables the pooler for the standbys. Defaults to true if the cluster has standbys.
                 type: object
               backup:
-                description: Backups. Where they go is the class's matter.
+                description: Backup schedule. The class defines the backup destinations.
                 properties:
                   enabled:
                     type: boolean
-                    description: Whether any are taken. By default not.
+                    description: Enables backups. Defaults to false.
                   schedule:
                     maxLength: 128
                     pattern: ^(\S+\s+){4}\S+$
                     type: string
-                    description: 'When, as a cron expression of five fields, in UTC: `0 2 * * *` is every night at two.'
+                    description: Backup schedule as a five-field cron expression in UTC. For example, `0 2 * * *` runs daily
+                      at 02:00.
                 type: object
               synchronousReplication:
-                description: Standbys that commits wait for. By default none.
+                description: Synchronous replication settings. By default replication is asynchronous.
                 properties:
                   method:
-                    description: Whether any of the standbys will do, or the first ones in their order.
+                    description: 'Method for choosing synchronous standbys: any (the default) uses a quorum, and first uses
+                      priority order.'
                     enum:
                     - any
                     - first
                     type: string
                     default: any
                   number:
-                    description: How many standbys a commit waits for; fewer than there are instances. 0 for none, whatever
-                      the class says.
+                    description: Number of standbys that must confirm each commit. Must be less than instances. 0 disables
+                      synchronous replication, even if the class enables it.
                     maximum: 9
                     minimum: 0
                     type: integer
                     format: int64
                   dataDurability:
-                    description: 'What happens while there are too few standbys: commits wait, or do with those that there
-                      are.'
+                    description: Behavior when too few standbys are available. With required (the default), commits wait.
+                      With preferred, commits proceed with the available standbys.
                     enum:
                     - required
                     - preferred
@@ -229,7 +232,7 @@ spec:
                 - number
                 type: object
               class:
-                description: PostgresClusterClass that it belongs to. Can't be changed.
+                description: Name of the PostgresClusterClass. Can't be changed.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -238,41 +241,42 @@ spec:
                   message: 'class can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               clusterDeletionPolicy:
-                description: What becomes of the servers and their data when the resource is deleted.
+                description: Whether the instances and their data are deleted or retained when the resource is deleted. Defaults
+                  to Retain.
                 enum:
                 - Delete
                 - Retain
                 type: string
                 default: Retain
               adoptionPolicy:
-                description: 'What to do with a CloudNativePG Cluster of the same name that isn''t ours: take it over, or
-                  leave it alone and say so. One that this resource has left behind comes back by itself, unless bootstrapFrom
-                  is set.'
+                description: 'Action when an unmanaged CloudNativePG Cluster with the same name exists: adopt takes it over,
+                  and fail-if-exists (the default) reports an error. A Cluster that this resource retained earlier is reclaimed
+                  automatically, unless bootstrapFrom is set.'
                 enum:
                 - adopt
                 - fail-if-exists
                 type: string
                 default: fail-if-exists
               monitoring:
-                description: What is scraped by Prometheus.
+                description: Prometheus scraping. Unset fields are inherited from the class.
                 properties:
                   postgresqlMetrics:
                     type: boolean
-                    description: Whether the servers are.
+                    description: Whether Prometheus scrapes the PostgreSQL instances. Defaults to the value in the class.
                   connectionPoolerMetrics:
                     type: boolean
-                    description: Whether the connection poolers are.
+                    description: Whether Prometheus scrapes the connection poolers. Defaults to the value in the class.
                   customQueriesConfigMap:
                     items:
-                      description: A key of a Secret or ConfigMap in the same namespace.
+                      description: Reference to a key of a Secret or ConfigMap in the same namespace.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
                         key:
-                          description: Key in its data.
+                          description: Key in the object's data.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -282,16 +286,16 @@ spec:
                       type: object
                     maxItems: 100
                     type: array
-                    description: Keys of ConfigMaps with further queries for metrics, as CloudNativePG reads them.
+                    description: ConfigMap keys that contain additional metrics queries in CloudNativePG format.
                 type: object
               bootstrapFrom:
-                description: What the cluster is made from, in place of nothing. Can't be changed.
+                description: Source of the cluster's initial data. By default the cluster starts empty. Can't be changed.
                 properties:
                   volumeSnapshot:
-                    description: Snapshots of volumes.
+                    description: Restores from VolumeSnapshots.
                     properties:
                       storage:
-                        description: VolumeSnapshot of the data.
+                        description: Name of the VolumeSnapshot of the data volume.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -299,12 +303,14 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: VolumeSnapshot of the write-ahead log, where that had a volume of its own. Needs walStorage.
+                        description: Name of the VolumeSnapshot of the write-ahead log (WAL) volume, if the source had one.
+                          Requires spec.walStorage.
                       walArchive:
-                        description: Archived log that goes on from the snapshot.
+                        description: WAL archive to replay after restoring the snapshot.
                         properties:
                           serverName:
-                            description: Name of the cluster that archived, which is that of its folder within this namespace's.
+                            description: Name of the cluster that wrote the archive. This is its folder name within the folder
+                              of this namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
@@ -316,10 +322,11 @@ spec:
                     - storage
                     type: object
                   objectStorage:
-                    description: Backups in the object storage of the class.
+                    description: Restores from backups in the object storage of the class.
                     properties:
                       serverName:
-                        description: Name of the cluster that archived, which is that of its folder within this namespace's.
+                        description: Name of the cluster that wrote the archive. This is its folder name within the folder
+                          of this namespace.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
@@ -328,11 +335,11 @@ spec:
                     - serverName
                     type: object
                   cluster:
-                    description: 'A PostgresCluster in this namespace that runs, of the same major version: it is copied as
-                      it is.'
+                    description: Clones the current state of a running PostgresCluster. It must be in the same namespace and
+                      have the same major version.
                     properties:
                       name:
-                        description: Its name.
+                        description: Name of the object.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -340,11 +347,11 @@ spec:
                     - name
                     type: object
                   recoveryTarget:
-                    description: Where recovery stops. By default it takes all there is.
+                    description: Point at which recovery stops. By default all available WAL is replayed.
                     properties:
                       type:
-                        description: 'What value is: a time (RFC 3339), a position in the log, a transaction''s number, a
-                          restore point''s name, or nothing: as soon as the data is consistent.'
+                        description: 'Type of the target: time (RFC 3339 timestamp), lsn (WAL location), xid (transaction
+                          ID), name (restore point) or immediate (as soon as the data is consistent).'
                         enum:
                         - time
                         - lsn
@@ -355,10 +362,10 @@ spec:
                       value:
                         maxLength: 64
                         type: string
-                        description: Where to stop.
+                        description: The target, in the format that type requires. Must be omitted for immediate.
                       exclusive:
                         type: boolean
-                        description: Whether to stop right before it instead of right after.
+                        description: Stops just before the target instead of just after it.
                     required:
                     - type
                     type: object
@@ -398,13 +405,14 @@ spec:
                   message: 'bootstrapFrom can''t be changed: it is part of what the object is; make another resource, and
                     delete this one when it isn''t needed'
               passwordConfig:
-                description: A password for the superuser in place of a generated one. Can't be changed.
+                description: User-provided superuser password. By default a password is generated. Can't be changed.
                 properties:
                   superuserExternalSecretRef:
-                    description: Secret with the keys username (postgres) and password, and the label cnpg.io/reload=true.
+                    description: Secret with the superuser password. It must have the keys username (set to postgres) and
+                      password, and the label cnpg.io/reload=true.
                     properties:
                       name:
-                        description: Its name.
+                        description: Name of the object.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -419,14 +427,15 @@ spec:
                   message: 'passwordConfig can''t be changed: it is part of what the object is; make another resource, and
                     delete this one when it isn''t needed'
               postgresMajorUpgradeConfig:
-                description: Upgrades to another major version.
+                description: Settings for major version upgrades.
                 properties:
                   allow:
-                    description: Whether a postgresVersion with the next major version is acted upon. All servers stop meanwhile.
+                    description: Allows an upgrade when postgresVersion is set to the next major version. All instances are
+                      stopped during the upgrade. Defaults to false.
                     type: boolean
                     default: false
                   strategy:
-                    description: 'How it is done: by pg_upgrade, in place.'
+                    description: Upgrade method. The only value is pgUpgrade, which runs pg_upgrade in place.
                     type: string
                     enum:
                     - pgUpgrade
@@ -439,7 +448,7 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Namespaces beside its own whose PostgresDatabases may use it. "*" means all.
+                description: Other namespaces whose PostgresDatabases may use this cluster. "*" allows all namespaces.
               allowedExtensions:
                 items:
                   maxLength: 63
@@ -447,14 +456,14 @@ spec:
                   type: string
                 maxItems: 100
                 type: array
-                description: Extensions that PostgresDatabases may have the superuser install, beside PostgreSQL's own trusted
-                  ones and pg_stat_statements.
+                description: Additional extensions that PostgresDatabases may request. They are installed by the superuser.
+                  PostgreSQL's trusted extensions and pg_stat_statements are always allowed.
               allowedAdoptions:
                 items:
-                  description: What PostgresDatabases of another namespace may adopt.
+                  description: Databases and roles that PostgresDatabases in another namespace may adopt.
                   properties:
                     namespace:
-                      description: The namespace.
+                      description: Namespace of the PostgresDatabases.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -465,7 +474,7 @@ spec:
                         type: string
                       maxItems: 100
                       type: array
-                      description: Databases, with all their data.
+                      description: Databases that may be adopted, including all their data.
                     roles:
                       items:
                         maxLength: 63
@@ -473,31 +482,32 @@ spec:
                         type: string
                       maxItems: 300
                       type: array
-                      description: Roles, with all that they own or were granted, in whichever database.
+                      description: Roles that may be adopted, including their objects and privileges in every database.
                   required:
                   - namespace
                   type: object
                 maxItems: 100
                 type: array
-                description: What PostgresDatabases of other namespaces may adopt. By default nothing.
+                description: Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may
+                  adopt nothing.
               hibernated:
-                description: Whether the servers are stopped. Their volumes stay.
+                description: Stops all instances and keeps their volumes. Defaults to false.
                 type: boolean
                 default: false
               paused:
-                description: Change nothing until this is false again.
+                description: Pauses reconciliation. No changes are made while this is true.
                 type: boolean
                 default: false
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Further
-                  names in the server''s certificate.'
+                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Additional
+                  names for the server certificate.'
               blueGreen:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: upgrades are done in place: set postgresMajorUpgradeConfig.allow. Upgrades by
-                  way of a second cluster.'
+                description: 'Not supported: upgrades are done in place: set postgresMajorUpgradeConfig.allow. Blue/green
+                  upgrades through a second cluster.'
             required:
             - class
             type: object
@@ -549,43 +559,43 @@ spec:
               message: 'NotSupported: upgrades are done in place: set postgresMajorUpgradeConfig.allow'
               fieldPath: .blueGreen
           status:
-            description: 'What is known of the cluster. Its conditions beside Ready: Available (the database can be used,
-              as CloudNativePG says) and Converged (it is as declared).'
+            description: Observed state of the cluster. In addition to Ready, the conditions include Available (CloudNativePG
+              reports a healthy primary) and Converged (the cluster matches the spec).
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -595,35 +605,36 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               phase:
                 type: string
-                description: Where it stands, in one word.
+                description: One-word summary of the resource's state.
               convergedGeneration:
                 type: integer
-                description: Generation of the spec that was brought about in full.
+                description: Most recent generation of the spec that was fully applied.
                 format: int64
               lastTransitionTime:
                 format: date-time
                 type: string
-                description: When it last began to be made ready.
+                description: Time at which the cluster last started provisioning or left the Ready phase.
               provisionerRef:
-                description: The CloudNativePG Cluster.
+                description: Reference to the CloudNativePG Cluster.
                 properties:
                   apiVersion:
-                    description: Its API version.
+                    description: API version of the object.
                     type: string
                   kind:
-                    description: Its kind.
+                    description: Kind of the object.
                     type: string
                   name:
-                    description: Its name, in the same namespace.
+                    description: Name of the object.
                     type: string
                   uid:
-                    description: Its uid, by which it is known to be ours.
+                    description: UID of the object, which identifies it as managed by this resource.
                     type: string
                 required:
                 - apiVersion
@@ -633,30 +644,31 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               provisionerWrite:
-                description: 'The last change of what it is asked for: whether it is healthy since can''t be told at once.'
+                description: The last change to the CloudNativePG Cluster. It is tracked because CloudNativePG reports the
+                  effect of a change with a delay.
                 properties:
                   generation:
-                    description: Generation of the CloudNativePG Cluster since.
+                    description: Generation of the CloudNativePG Cluster after the change.
                     type: integer
                     format: int64
                   time:
-                    description: When it was made.
+                    description: Time of the change.
                     format: date-time
                     type: string
                   answered:
-                    description: Whether CloudNativePG has been seen at work since.
+                    description: Whether CloudNativePG has been observed acting on the change.
                     type: boolean
                     default: false
                   settled:
-                    description: Whether it has been seen to be through with it.
+                    description: Whether CloudNativePG has been observed to finish applying the change.
                     type: boolean
                     default: false
                   digest:
-                    description: Of what is asked for, roles apart.
+                    description: Hash of the requested configuration, excluding roles.
                     type: string
                     default: ''
                   phase:
-                    description: What CloudNativePG was doing when it was made.
+                    description: Phase of the CloudNativePG Cluster at the time of the change.
                     type: string
                     default: ''
                 required:
@@ -665,17 +677,17 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               connectionPoolerStatus:
-                description: Connection poolers.
+                description: Status of the connection poolers.
                 properties:
                   enabled:
-                    description: Whether there are any.
+                    description: Whether any pooler is enabled.
                     type: boolean
                   readWriteEnabled:
-                    description: Whether there is one to the primary.
+                    description: Whether the pooler for the primary is enabled.
                     type: boolean
                     default: false
                   readOnlyEnabled:
-                    description: Whether there is one to the standbys; there is none without standbys.
+                    description: Whether the pooler for the standbys is enabled. Always false without standbys.
                     type: boolean
                     default: false
                 required:
@@ -683,37 +695,38 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               managedRolesStatus:
-                description: Roles.
+                description: Status of the roles of all PostgresDatabases on the cluster.
                 properties:
                   reconciled:
                     items:
                       type: string
                     type: array
-                    description: Roles that are as declared.
+                    description: Roles that match their declaration.
                   pending:
                     items:
                       type: string
                     type: array
-                    description: Roles that are being made or dropped.
+                    description: Roles that are being created or dropped.
                   failed:
                     type: object
-                    description: Roles that can't be, with the reason. They concern their own PostgresDatabase alone.
+                    description: Error message for each role that failed to reconcile. A failure affects only the role's own
+                      PostgresDatabase.
                     additionalProperties:
                       type: string
                   roleOwners:
                     type: object
-                    description: Whose role is whose.
+                    description: The PostgresDatabase that owns each role, keyed by role name.
                     additionalProperties:
-                      description: The PostgresDatabase that a role belongs to.
+                      description: The PostgresDatabase that owns a role.
                       properties:
                         namespace:
-                          description: Its namespace.
+                          description: Namespace of the PostgresDatabase.
                           type: string
                         name:
-                          description: Its name.
+                          description: Name of the PostgresDatabase.
                           type: string
                         uid:
-                          description: Its uid.
+                          description: UID of the PostgresDatabase.
                           type: string
                       required:
                       - namespace
@@ -723,22 +736,22 @@ spec:
                       x-kubernetes-map-type: atomic
                   conflicts:
                     items:
-                      description: A role that another PostgresDatabase has already.
+                      description: A request for a role that another PostgresDatabase owns.
                       properties:
                         role:
-                          description: The role.
+                          description: Name of the role.
                           type: string
                         claimedBy:
-                          description: Whose it is.
+                          description: The PostgresDatabase that owns the role.
                           properties:
                             namespace:
-                              description: Its namespace.
+                              description: Namespace of the PostgresDatabase.
                               type: string
                             name:
-                              description: Its name.
+                              description: Name of the PostgresDatabase.
                               type: string
                             uid:
-                              description: Its uid.
+                              description: UID of the PostgresDatabase.
                               type: string
                           required:
                           - namespace
@@ -747,16 +760,16 @@ spec:
                           type: object
                           x-kubernetes-map-type: atomic
                         attemptedBy:
-                          description: Who asks for it.
+                          description: The PostgresDatabase that requested the role.
                           properties:
                             namespace:
-                              description: Its namespace.
+                              description: Namespace of the PostgresDatabase.
                               type: string
                             name:
-                              description: Its name.
+                              description: Name of the PostgresDatabase.
                               type: string
                             uid:
-                              description: Its uid.
+                              description: UID of the PostgresDatabase.
                               type: string
                           required:
                           - namespace
@@ -771,17 +784,17 @@ spec:
                       type: object
                       x-kubernetes-map-type: atomic
                     type: array
-                    description: Roles that more than one asks for.
+                    description: Roles requested by more than one PostgresDatabase.
                 type: object
                 x-kubernetes-map-type: atomic
               resources:
-                description: What applications need to connect.
+                description: References to the connection details of the cluster.
                 properties:
                   configMapRef:
-                    description: ConfigMap with the endpoints.
+                    description: ConfigMap with the cluster's endpoints.
                     properties:
                       name:
-                        description: Its name.
+                        description: Name of the object.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -789,15 +802,15 @@ spec:
                     - name
                     type: object
                   superUserSecretRef:
-                    description: Secret with the superuser's password.
+                    description: Secret key with the superuser password.
                     properties:
                       name:
-                        description: Its name.
+                        description: Name of the object.
                         maxLength: 253
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the object's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -808,40 +821,40 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               backupStatus:
-                description: Backups.
+                description: Status of the backup schedules.
                 properties:
                   volumeSnapshot:
-                    description: Snapshots of volumes.
+                    description: Schedule of volume snapshot backups.
                     properties:
                       enabled:
-                        description: Whether they are taken.
+                        description: Whether the schedule is active.
                         type: boolean
                       lastScheduleTime:
                         format: date-time
                         type: string
-                        description: When the last one was due.
+                        description: Time at which the last backup was scheduled.
                       nextScheduleTime:
                         format: date-time
                         type: string
-                        description: When the next one is due.
+                        description: Time at which the next backup is scheduled.
                     required:
                     - enabled
                     type: object
                     x-kubernetes-map-type: atomic
                   objectStore:
-                    description: Backups in object storage.
+                    description: Schedule of backups to object storage.
                     properties:
                       enabled:
-                        description: Whether they are taken.
+                        description: Whether the schedule is active.
                         type: boolean
                       lastScheduleTime:
                         format: date-time
                         type: string
-                        description: When the last one was due.
+                        description: Time at which the last backup was scheduled.
                       nextScheduleTime:
                         format: date-time
                         type: string
-                        description: When the next one is due.
+                        description: Time at which the next backup is scheduled.
                     required:
                     - enabled
                     type: object
@@ -849,26 +862,26 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               restore:
-                description: What it was made from.
+                description: Restore status. Set only if the cluster was created with bootstrapFrom.
                 properties:
                   source:
-                    description: What it was made from.
+                    description: Source of the restored data.
                     properties:
                       volumeSnapshot:
                         type: string
-                        description: The VolumeSnapshot of the data.
+                        description: Name of the VolumeSnapshot of the data volume.
                       objectStorage:
                         type: string
-                        description: The server whose archive was read.
+                        description: Name of the server whose archive was restored.
                       cluster:
                         type: string
-                        description: The PostgresCluster that was copied.
+                        description: Name of the PostgresCluster that was cloned.
                       requestedRecoveryTarget:
-                        description: Where recovery was to stop.
+                        description: Point at which recovery was requested to stop.
                         properties:
                           type:
-                            description: 'What value is: a time (RFC 3339), a position in the log, a transaction''s number,
-                              a restore point''s name, or nothing: as soon as the data is consistent.'
+                            description: 'Type of the target: time (RFC 3339 timestamp), lsn (WAL location), xid (transaction
+                              ID), name (restore point) or immediate (as soon as the data is consistent).'
                             enum:
                             - time
                             - lsn
@@ -879,10 +892,10 @@ spec:
                           value:
                             maxLength: 64
                             type: string
-                            description: Where to stop.
+                            description: The target, in the format that type requires. Must be omitted for immediate.
                           exclusive:
                             type: boolean
-                            description: Whether to stop right before it instead of right after.
+                            description: Stops just before the target instead of just after it.
                         required:
                         - type
                         type: object
@@ -906,15 +919,15 @@ spec:
                     type: object
                     x-kubernetes-map-type: atomic
                   credentialSweep:
-                    description: How far its old roles have lost their passwords.
+                    description: Progress of removing the passwords of restored roles.
                     properties:
                       completed:
-                        description: Whether all have.
+                        description: Whether the passwords of all restored roles have been removed.
                         type: boolean
                         default: false
                       clusterUid:
                         type: string
-                        description: uid of the CloudNativePG Cluster that was swept.
+                        description: UID of the CloudNativePG Cluster in which the passwords were removed.
                     type: object
                     x-kubernetes-map-type: atomic
                     default:
@@ -925,24 +938,24 @@ spec:
                 x-kubernetes-map-type: atomic
               instances:
                 type: integer
-                description: Servers that there are.
+                description: Current number of instances.
                 format: int64
               readyInstances:
                 type: integer
-                description: Servers that are ready.
+                description: Number of ready instances.
                 format: int64
               currentPrimary:
                 type: string
-                description: Pod of the primary.
+                description: Name of the primary's pod.
               currentPgVersion:
                 type: string
-                description: Major version that the data has.
+                description: PostgreSQL major version of the data.
               postgresMajorUpgradeStatus:
                 items:
-                  description: An upgrade to another major version.
+                  description: Status of a major version upgrade.
                   properties:
                     phase:
-                      description: How far it is.
+                      description: Phase of the upgrade. Held means that the upgrade is blocked.
                       enum:
                       - Held
                       - Upgrading
@@ -950,19 +963,19 @@ spec:
                       - Failed
                       type: string
                     sourcePgVersion:
-                      description: Major version that it began with.
+                      description: Major version before the upgrade.
                       type: string
                     targetPgVersion:
-                      description: Major version that it leads to.
+                      description: Major version after the upgrade.
                       type: string
                     startedAt:
                       format: date-time
                       type: string
-                      description: When it began.
+                      description: Time at which the upgrade started.
                     completedAt:
                       format: date-time
                       type: string
-                      description: When it was done.
+                      description: Time at which the upgrade completed.
                   required:
                   - phase
                   - sourcePgVersion
@@ -970,7 +983,7 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 type: array
-                description: Upgrades to other major versions.
+                description: History of the last 10 major version upgrades, oldest first.
             type: object
             default:
               observedGeneration: -1

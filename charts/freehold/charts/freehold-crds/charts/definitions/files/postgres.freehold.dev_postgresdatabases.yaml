@@ -52,10 +52,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'Databases on a PostgresCluster, each with a role that owns it, one for applications, and what these
-          need to
+        description: 'Databases on a PostgresCluster. Each has an owner role, a read-write role for applications, password
+          Secrets and
 
-          connect.'
+          a ConfigMap with connection details.'
         required:
         - spec
         properties:
@@ -66,11 +66,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Databases on a PostgresCluster, each with a role that owns it, one for applications, and what these
-              need to connect.
+            description: Databases on a PostgresCluster. Each has an owner role, a read-write role for applications, password
+              Secrets and a ConfigMap with connection details.
             properties:
               clusterRef:
-                description: The PostgresCluster. One in another namespace must allow this one. Can't be changed.
+                description: The PostgresCluster that hosts the databases. A cluster in another namespace must list this namespace
+                  in allowedNamespaces. Can't be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -81,7 +82,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -90,13 +91,13 @@ spec:
                   message: 'clusterRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databases:
-                description: The databases.
+                description: Databases to manage, from 1 to 10.
                 items:
-                  description: A database.
+                  description: A database and its roles.
                   properties:
                     name:
-                      description: 'Name of the database. Objects are named after it, too: it has small letters and digits
-                        alone.'
+                      description: Name of the database, up to 30 characters. It is also used in Kubernetes object names,
+                        so it must start with a lowercase letter and contain only lowercase letters and digits.
                       maxLength: 30
                       minLength: 1
                       pattern: ^[a-z][a-z0-9]*$
@@ -106,11 +107,12 @@ spec:
                       - Delete
                       - Retain
                       type: string
-                      description: What becomes of the database and its roles when the resource is deleted, or no longer lists
-                        it. By default Delete, but Retain for a database that was adopted.
+                      description: Whether the database and its roles are dropped or retained when the resource is deleted
+                        or no longer lists the database. Defaults to Delete, or to Retain for an adopted database.
                     adoptionPolicy:
-                      description: 'What to do with a database or role of the same name that isn''t ours: take it over, or
-                        leave it alone and say so. A cluster in another namespace must list it in allowedAdoptions.'
+                      description: 'Action when an unmanaged database or role with the same name exists: adopt takes it over,
+                        and fail-if-exists (the default) reports an error. A cluster in another namespace must list the database
+                        or role in allowedAdoptions.'
                       enum:
                       - adopt
                       - fail-if-exists
@@ -120,21 +122,22 @@ spec:
                       maxLength: 63
                       pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
                       type: string
-                      description: Role that owns the database; by default the database's name with _admin.
+                      description: Name of the role that owns the database. Defaults to the database name followed by _admin.
                     rwRoleName:
                       maxLength: 63
                       pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
                       type: string
-                      description: Role for applications, which reads and writes; by default the database's name with _rw.
+                      description: Name of the read-write role for applications. Defaults to the database name followed by
+                        _rw.
                     readOnlyRole:
-                      description: Whether there is a role that only reads.
+                      description: Creates a read-only role. Defaults to false.
                       type: boolean
                       default: false
                     roRoleName:
                       maxLength: 63
                       pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
                       type: string
-                      description: Its name; by default the database's name with _ro.
+                      description: Name of the read-only role. Defaults to the database name followed by _ro.
                     schemas:
                       items:
                         maxLength: 63
@@ -142,7 +145,8 @@ spec:
                         type: string
                       maxItems: 50
                       type: array
-                      description: Schemas beside public that the roles may use. One that is taken out stays in the database.
+                      description: Schemas that the roles may use in addition to public. Removing a schema from the list does
+                        not drop it.
                     extensions:
                       items:
                         maxLength: 63
@@ -150,14 +154,14 @@ spec:
                         type: string
                       maxItems: 100
                       type: array
-                      description: 'Extensions: PostgreSQL''s own trusted ones, pg_stat_statements, and the cluster''s allowedExtensions.
-                        One that is taken out is dropped.'
+                      description: Extensions to install. Allowed are PostgreSQL's trusted extensions, pg_stat_statements
+                        and the cluster's allowedExtensions. Removing an extension from the list drops it.
                     template:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: 'Database that it is made from: one with isTemplate, or another of this resource''s; by
-                        default template0. Can''t be changed.'
+                      description: Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults
+                        to template0. Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'template can''t be changed: it is part of what the object is; make another resource, and
@@ -166,7 +170,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Encoding of its characters. Can't be changed.
+                      description: Character set encoding (ENCODING). Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'encoding can''t be changed: it is part of what the object is; make another resource, and
@@ -175,7 +179,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Locale of its texts. Can't be changed.
+                      description: Default locale for collation and character classification (LOCALE). Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'locale can''t be changed: it is part of what the object is; make another resource, and delete
@@ -184,7 +188,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: 'What provides the locale: libc, icu or builtin. Can''t be changed.'
+                      description: 'Locale provider: libc, icu or builtin. Can''t be changed.'
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'localeProvider can''t be changed: it is part of what the object is; make another resource,
@@ -193,7 +197,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Order of its texts (LC_COLLATE). Can't be changed.
+                      description: Collation order (LC_COLLATE). Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'localeCollate can''t be changed: it is part of what the object is; make another resource,
@@ -202,7 +206,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Classes of its characters (LC_CTYPE). Can't be changed.
+                      description: Character classification (LC_CTYPE). Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'localeCType can''t be changed: it is part of what the object is; make another resource,
@@ -211,7 +215,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Locale with localeProvider icu. Can't be changed.
+                      description: ICU locale. Requires localeProvider icu. Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'icuLocale can''t be changed: it is part of what the object is; make another resource, and
@@ -220,7 +224,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Further rules of order with localeProvider icu. Can't be changed.
+                      description: Additional ICU collation rules. Requires localeProvider icu. Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'icuRules can''t be changed: it is part of what the object is; make another resource, and
@@ -229,7 +233,7 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Locale with localeProvider builtin. Can't be changed.
+                      description: Locale of the builtin provider. Requires localeProvider builtin. Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'builtinLocale can''t be changed: it is part of what the object is; make another resource,
@@ -238,35 +242,36 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Version of the order that is written into the database. Can't be changed.
+                      description: Collation version stored with the database (COLLATION_VERSION). Can't be changed.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: 'collationVersion can''t be changed: it is part of what the object is; make another resource,
                           and delete this one when it isn''t needed'
                     isTemplate:
                       type: boolean
-                      description: Whether everybody who may create databases may copy it.
+                      description: Whether any user who can create databases may copy this database.
                     allowConnections:
                       type: boolean
-                      description: Whether anybody may connect. A new database is closed once its privileges are given.
+                      description: Whether the database accepts connections. If false, a new database accepts connections
+                        until its privileges are granted.
                     connectionLimit:
                       minimum: -1
                       type: integer
-                      description: Most connections at once; -1 for any number.
+                      description: Maximum number of concurrent connections. -1 means no limit.
                       format: int64
                     tablespace:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Tablespace of its tables.
+                      description: Default tablespace of the database.
                     passwordConfig:
-                      description: Passwords in place of generated ones. Can't be changed.
+                      description: User-provided passwords for the roles. By default passwords are generated. Can't be changed.
                       properties:
                         externalAdminSecretRef:
-                          description: Secret of the owner.
+                          description: Secret with the password of the owner role.
                           properties:
                             name:
-                              description: Its name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -274,10 +279,10 @@ spec:
                           - name
                           type: object
                         externalRWSecretRef:
-                          description: Secret of the role for applications.
+                          description: Secret with the password of the read-write role.
                           properties:
                             name:
-                              description: Its name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -285,11 +290,11 @@ spec:
                           - name
                           type: object
                         externalROSecretRef:
-                          description: Secret of the role that only reads, where there is one; by default its password is
-                            generated.
+                          description: Secret with the password of the read-only role. Requires readOnlyRole. By default the
+                            password is generated.
                           properties:
                             name:
-                              description: Its name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -309,19 +314,19 @@ spec:
                         message: 'passwordConfig can''t be changed: it is part of what the object is; make another resource,
                           and delete this one when it isn''t needed'
                     monitoring:
-                      description: What is measured of it.
+                      description: Metrics settings for the database.
                       properties:
                         customQueriesConfigMap:
                           items:
-                            description: A key of a Secret or ConfigMap in the same namespace.
+                            description: Reference to a key of a Secret or ConfigMap in the same namespace.
                             properties:
                               name:
-                                description: Its name.
+                                description: Name of the object.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               key:
-                                description: Key in its data.
+                                description: Key in the object's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -332,7 +337,7 @@ spec:
                           maxItems: 100
                           type: array
                           description: 'Not supported: list them in monitoring.customQueriesConfigMap of the PostgresCluster,
-                            with target_databases naming this one. Keys of ConfigMaps with further queries for metrics.'
+                            with target_databases naming this one. ConfigMap keys that contain additional metrics queries.'
                       type: object
                       x-kubernetes-validations:
                       - rule: '!has(self.customQueriesConfigMap)'
@@ -414,7 +419,7 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               paused:
-                description: Change nothing until this is false again.
+                description: Pauses reconciliation. No changes are made while this is true.
                 type: boolean
                 default: false
             required:
@@ -422,42 +427,42 @@ spec:
             - databases
             type: object
           status:
-            description: What is known of the databases.
+            description: Observed state of the databases.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -467,55 +472,56 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               phase:
                 type: string
-                description: Where it stands, in one word.
+                description: One-word summary of the resource's state.
               convergedGeneration:
                 type: integer
-                description: Generation of the spec that was brought about in full.
+                description: Most recent generation of the spec that was fully applied.
                 format: int64
               lastTransitionTime:
                 format: date-time
                 type: string
-                description: When they last began to be made ready.
+                description: Time at which the resource last started provisioning or left the Ready phase.
               databases:
                 items:
-                  description: What is known of a database.
+                  description: Observed state of one database.
                   properties:
                     name:
-                      description: The database.
+                      description: Name of the database.
                       type: string
                     ready:
-                      description: Whether it is as declared.
+                      description: Whether the database matches the spec.
                       type: boolean
                     message:
                       type: string
-                      description: What it lacks, for people.
+                      description: Reason the database is not ready.
                     deletionPolicy:
                       enum:
                       - Delete
                       - Retain
                       type: string
-                      description: Its deletionPolicy, for people. Once the spec no longer lists it, the one in its claim
-                        counts.
+                      description: The database's deletionPolicy, for information only. After the database is removed from
+                        the spec, the policy recorded in its claim applies.
                     databaseRef:
-                      description: The CloudNativePG Database whose privileges have been given.
+                      description: Reference to the CloudNativePG Database. Set once the privileges have been granted.
                       properties:
                         apiVersion:
-                          description: Its API version.
+                          description: API version of the object.
                           type: string
                         kind:
-                          description: Its kind.
+                          description: Kind of the object.
                           type: string
                         name:
-                          description: Its name, in the same namespace.
+                          description: Name of the object.
                           type: string
                         uid:
-                          description: Its uid, by which it is known to be ours.
+                          description: UID of the object, which identifies it as managed by this resource.
                           type: string
                       required:
                       - apiVersion
@@ -525,15 +531,15 @@ spec:
                       type: object
                       x-kubernetes-map-type: atomic
                     adminUserSecretRef:
-                      description: Secret with the owner's password.
+                      description: Secret key with the password of the owner role.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
                         key:
-                          description: Key in its data.
+                          description: Key in the object's data.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -542,15 +548,15 @@ spec:
                       - key
                       type: object
                     rwUserSecretRef:
-                      description: Secret with the password of the role for applications.
+                      description: Secret key with the password of the read-write role.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
                         key:
-                          description: Key in its data.
+                          description: Key in the object's data.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -559,15 +565,15 @@ spec:
                       - key
                       type: object
                     roUserSecretRef:
-                      description: Secret with the password of the role that only reads.
+                      description: Secret key with the password of the read-only role.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
                         key:
-                          description: Key in its data.
+                          description: Key in the object's data.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -576,10 +582,10 @@ spec:
                       - key
                       type: object
                     configMapRef:
-                      description: ConfigMap with what applications need to connect.
+                      description: ConfigMap with the connection details.
                       properties:
                         name:
-                          description: Its name.
+                          description: Name of the object.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -588,16 +594,16 @@ spec:
                       type: object
                     roles:
                       items:
-                        description: A role that the cluster is asked for.
+                        description: A role requested from the cluster.
                         properties:
                           name:
-                            description: The role.
+                            description: Name of the role.
                             type: string
                           secretRef:
-                            description: Secret with its password.
+                            description: Secret with the role's password.
                             properties:
                               name:
-                                description: Its name.
+                                description: Name of the object.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -605,7 +611,7 @@ spec:
                             - name
                             type: object
                           exists:
-                            description: Whether it is wanted, or to be dropped.
+                            description: True if the role should exist, false if it should be dropped.
                             type: boolean
                         required:
                         - name
@@ -613,14 +619,14 @@ spec:
                         type: object
                         x-kubernetes-map-type: atomic
                       type: array
-                      description: Roles that the cluster is asked for.
+                      description: Roles requested from the cluster.
                   required:
                   - name
                   - ready
                   type: object
                   x-kubernetes-map-type: atomic
                 type: array
-                description: Each of them.
+                description: Status of each database.
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map

@@ -55,7 +55,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A place for files in a bucket or container of a cloud.
+        description: 'A Snowflake external stage: a location for files in a cloud storage bucket or container.'
         required:
         - spec
         properties:
@@ -66,10 +66,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A place for files in a bucket or container of a cloud.
+            description: 'A Snowflake external stage: a location for files in a cloud storage bucket or container.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -81,7 +81,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -90,8 +91,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -101,44 +102,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -149,13 +152,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -166,7 +171,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -179,13 +184,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -196,7 +202,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -205,7 +211,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -215,7 +221,7 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               url:
-                description: 'Where the files are: s3://bucket/path/, gcs://bucket/path/, azure://account.blob.core.windows.net/container/.
+                description: 'URL of the files, such as s3://bucket/path/, gcs://bucket/path/ or azure://account.blob.core.windows.net/container/.
                   Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 maxLength: 4096
                 pattern: ^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])
@@ -224,23 +230,23 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
-                description: 'Host of a storage that speaks the protocol of S3, for s3compat:// only. Some changes need the
-                  annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Host of an S3-compatible storage service. For s3compat:// URLs only. Some changes need the annotation
+                  freehold.dev/force-new: the object is dropped and created again.'
               awsAccessPointArn:
                 maxLength: 2048
                 pattern: ^arn:aws(-[a-z]+)*:s3:[a-z0-9-]*:[0-9]{12}:accesspoint[:/][a-z0-9.-]+$
                 type: string
-                description: 'ARN of the access point of S3 that leads to the files. It can be changed, and not be taken away.
-                  Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'ARN of the S3 access point for the files. It can be changed but not removed in place. Some changes
+                  need the annotation freehold.dev/force-new: the object is dropped and created again.'
               storageIntegration:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'Storage integration that has access to the files. It can be changed, and not be taken away.
-                  Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Storage integration that provides access to the files. It can be changed but not removed in
+                  place. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
               storageIntegrationRef:
-                description: StorageIntegrationAWS, in place of its name.
+                description: Reference to a StorageIntegrationAWS resource. Alternative to storageIntegration.
                 properties:
                   name:
                     description: Name of the resource.
@@ -251,17 +257,16 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
               credentials:
-                description: 'Credentials of the cloud, for a stage without a storage integration, which would need none.
-                  They can be changed, and not be taken away. Some changes need the annotation freehold.dev/force-new: the
-                  object is dropped and created again.'
+                description: 'Cloud credentials for a stage without a storage integration. They can be changed but not removed
+                  in place. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 properties:
                   awsKeyId:
-                    description: Key of a Secret that holds the id of an access key of AWS.
+                    description: Secret key that contains the AWS access key ID.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -269,7 +274,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -278,7 +283,7 @@ spec:
                     - key
                     type: object
                   awsSecretKey:
-                    description: Key of a Secret that holds the secret part of it.
+                    description: Secret key that contains the AWS secret access key.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -286,7 +291,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -295,7 +300,7 @@ spec:
                     - key
                     type: object
                   awsToken:
-                    description: Key of a Secret that holds the session token that belongs to it, where it is temporary.
+                    description: Secret key that contains the AWS session token of temporary credentials.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -303,7 +308,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -315,9 +320,9 @@ spec:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
                     type: string
-                    description: ARN of a role that Snowflake takes on.
+                    description: ARN of an IAM role that Snowflake assumes.
                   azureSasToken:
-                    description: Key of a Secret that holds a shared access signature of Azure.
+                    description: Secret key that contains an Azure shared access signature (SAS) token.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -325,7 +330,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -345,10 +350,10 @@ spec:
                   rule: '(has(self.awsKeyId) ? 1 : 0) + (has(self.awsRole) ? 1 : 0) + (has(self.azureSasToken) ? 1 : 0) ==
                     1'
               encryption:
-                description: How the files are encrypted. Snowflake doesn't tell it afterwards.
+                description: Encryption of the files. Snowflake does not report these settings.
                 properties:
                   type:
-                    description: Where and with whose key.
+                    description: Type of client-side (CSE) or server-side (SSE) encryption, or NONE.
                     enum:
                     - AWS_CSE
                     - AWS_SSE_S3
@@ -358,8 +363,7 @@ spec:
                     - NONE
                     type: string
                   masterKey:
-                    description: Key of a Secret that holds the key, in Base64, that files are encrypted with before they
-                      are sent.
+                    description: Secret key that contains the Base64-encoded master key for client-side encryption.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -367,7 +371,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -379,7 +383,7 @@ spec:
                     maxLength: 4096
                     minLength: 1
                     type: string
-                    description: The key of the cloud's key management; by default the one of the bucket.
+                    description: ID of the KMS key. Defaults to the bucket's key.
                 required:
                 - type
                 type: object
@@ -392,31 +396,33 @@ spec:
                   rule: (self.type in ['AWS_CSE', 'AZURE_CSE']) == has(self.masterKey)
               usePrivatelinkEndpoint:
                 type: boolean
-                description: Whether the way to the files is private. A storage integration says that itself.
+                description: Accesses the files through private connectivity. With a storage integration, set this on the
+                  integration instead.
               directory:
-                description: 'The directory table, which lists the files. Some changes need the annotation freehold.dev/force-new:
+                description: 'Directory table, which lists the files on the stage. Some changes need the annotation freehold.dev/force-new:
                   the object is dropped and created again.'
                 properties:
                   enable:
-                    description: Whether there is one. Streams on a stage without one fail.
+                    description: Enables the directory table. Streams on the stage fail without it.
                     type: boolean
                   refreshOnCreate:
                     type: boolean
-                    description: Whether it is filled at creation. By default it is.
+                    description: Refreshes the directory table when the stage is created. Defaults to true.
                   autoRefresh:
                     type: boolean
-                    description: 'Whether it is refreshed when the cloud tells of changes. No change leads from one to the
-                      other. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                    description: 'Refreshes the directory table on event notifications from the cloud provider. Cannot be
+                      changed in place. Some changes need the annotation freehold.dev/force-new: the object is dropped and
+                      created again.'
                   notificationIntegration:
                     maxLength: 255
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: 'Notification integration that tells of changes, on Google Cloud and Azure, as it is stored.
+                    description: 'Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive.
                       Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                   notificationIntegrationRef:
                     description: 'Not supported: this release has no kind QueueNotificationIntegration; use notificationIntegration
-                      with a name. QueueNotificationIntegration, in place of its name.'
+                      with a name. Reference to a QueueNotificationIntegration resource. Alternative to notificationIntegration.'
                     properties:
                       name:
                         description: Name of the resource.
@@ -427,7 +433,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -435,7 +441,7 @@ spec:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                     type: string
-                    description: 'ARN of the SNS topic that tells of changes, on Amazon S3. Some changes need the annotation
+                    description: 'ARN of the SNS topic that reports changes on Amazon S3. Some changes need the annotation
                       freehold.dev/force-new: the object is dropped and created again.'
                 required:
                 - enable
@@ -453,16 +459,15 @@ spec:
                     with a name'
                   fieldPath: .notificationIntegrationRef
               fileFormat:
-                description: How the files are read.
+                description: File format of the staged files.
                 properties:
                   formatName:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'Fully-qualified name of a file format as SQL reads it: DATABASE.SCHEMA.NAME, with parts
-                      quoted where they must be.'
+                    description: Fully qualified name of a file format, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                   formatRef:
-                    description: The FileFormat, in place of its name.
+                    description: Reference to a FileFormat resource. Alternative to formatName.
                     properties:
                       name:
                         description: Name of the resource.
@@ -473,17 +478,16 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
                   options:
-                    description: A type with its options, which belong to the stage alone. Options that are left out have
-                      their defaults.
+                    description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'What the files are. No change leads from one to another. Some changes need the annotation
-                          freehold.dev/force-new: the object is dropped and created again.'
+                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
+                          the object is dropped and created again.'
                         enum:
                         - CSV
                         - JSON
@@ -505,97 +509,96 @@ spec:
                         - LZO
                         - SNAPPY
                         type: string
-                        description: How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY.
+                        description: Compression algorithm. AUTO detects it from the file, and means SNAPPY for PARQUET.
                       recordDelimiter:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: 'What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values,
-                          or NONE.'
+                        description: 'Record delimiter: literal characters, escape sequences (\n), hex (\xC2\xA2) or octal
+                          values, or NONE.'
                       fieldDelimiter:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: What ends a field, spelled as recordDelimiter.
+                        description: Field delimiter, in the same syntax as recordDelimiter.
                       multiLine:
                         type: boolean
-                        description: Whether a record may go over several lines.
+                        description: Allows a record to span multiple lines.
                       fileExtension:
                         maxLength: 256
                         type: string
-                        description: Extension of files that are unloaded; by default it follows from type and compression.
+                        description: Extension of unloaded files. By default, it is derived from the type and compression.
                       parseHeader:
                         type: boolean
-                        description: Whether the first row has the names of columns.
+                        description: Reads column names from the first row.
                       skipHeader:
                         minimum: 0
                         type: integer
-                        description: Lines at the start of a file that are skipped.
+                        description: Number of lines to skip at the start of a file.
                         format: int64
                       skipBlankLines:
                         type: boolean
-                        description: Whether blank lines are skipped; else they end in an error.
+                        description: Skips blank lines. Otherwise they cause an error.
                       dateFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of dates, or AUTO.
+                        description: Format of date values, or AUTO.
                       timeFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of times, or AUTO.
+                        description: Format of time values, or AUTO.
                       timestampFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of timestamps, or AUTO.
+                        description: Format of timestamp values, or AUTO.
                       binaryFormat:
                         enum:
                         - HEX
                         - BASE64
                         - UTF8
                         type: string
-                        description: How binary values are written as text.
+                        description: Encoding of binary values.
                       escape:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The character that escapes others in every field, or NONE.
+                        description: Escape character for all fields, or NONE.
                       escapeUnenclosedField:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The character that escapes others in fields without enclosure, or NONE. By default the
-                          backslash.
+                        description: Escape character for unenclosed fields, or NONE. Defaults to a backslash.
                       trimSpace:
                         type: boolean
-                        description: Whether blanks around values are removed.
+                        description: Removes leading and trailing whitespace from values.
                       fieldOptionallyEnclosedBy:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The single or double quote around texts, or NONE.
+                        description: 'Character that encloses strings: a single quote, a double quote, or NONE.'
                       nullIf:
                         items:
                           maxLength: 1024
                           type: string
                         maxItems: 100
                         type: array
-                        description: Texts that stand for NULL, as they stand in the file. By default \N in CSV, and none
-                          elsewhere.
+                        description: Strings that represent NULL, exactly as they appear in the file. Defaults to \N for CSV
+                          and to an empty list for other types.
                       errorOnColumnCountMismatch:
                         type: boolean
-                        description: Whether another number of fields than the table has columns is an error.
+                        description: Raises an error if the number of fields differs from the number of table columns.
                       replaceInvalidCharacters:
                         type: boolean
-                        description: Whether invalid UTF-8 is replaced.
+                        description: Replaces invalid UTF-8 characters.
                       emptyFieldAsNull:
                         type: boolean
-                        description: Whether an empty field is NULL.
+                        description: Loads empty fields as NULL.
                       skipByteOrderMark:
                         type: boolean
-                        description: Whether a byte order mark is skipped.
+                        description: Skips a byte order mark.
                       encoding:
                         enum:
                         - BIG5
@@ -636,43 +639,43 @@ spec:
                         description: Character set of the files.
                       enableOctal:
                         type: boolean
-                        description: Whether numbers may be octal.
+                        description: Enables parsing of octal numbers.
                       allowDuplicate:
                         type: boolean
-                        description: Whether a field may occur twice in an object; the last one counts.
+                        description: Allows duplicate field names in an object. The last value is kept.
                       stripOuterArray:
                         type: boolean
-                        description: Whether the outermost brackets are removed, so that each item is a record.
+                        description: Removes the outer array, so that each element becomes a record.
                       stripNullValues:
                         type: boolean
-                        description: Whether fields and items that are null are removed.
+                        description: Removes object fields and array elements that are null.
                       ignoreUtf8Errors:
                         type: boolean
-                        description: 'Whether invalid UTF-8 is replaced: the older name of replaceInvalidCharacters.'
+                        description: Replaces invalid UTF-8 characters. Legacy name of replaceInvalidCharacters.
                       snappyCompression:
                         type: boolean
-                        description: Whether files that are unloaded are compressed by Snappy. Snowflake doesn't tell it afterwards.
+                        description: Compresses unloaded files with Snappy. Snowflake does not report this option.
                       binaryAsText:
                         type: boolean
-                        description: Whether columns without a logical type are read as UTF-8 text.
+                        description: Reads columns without a logical type as UTF-8 text.
                       useLogicalType:
                         type: boolean
-                        description: Whether logical types in the files are heeded.
+                        description: Uses the logical types in the files.
                       useVectorizedScanner:
                         type: boolean
-                        description: Whether the faster scanner is used.
+                        description: Uses the faster vectorized scanner.
                       preserveSpace:
                         type: boolean
-                        description: Whether blanks around the content of elements stay.
+                        description: Preserves leading and trailing whitespace in element content.
                       stripOuterElement:
                         type: boolean
-                        description: Whether the outermost element is removed, so that each one inside is a record.
+                        description: Removes the outer element, so that each child element becomes a record.
                       disableSnowflakeData:
                         type: boolean
-                        description: Whether Snowflake's own tags aren't recognised.
+                        description: Disables recognition of Snowflake semi-structured data tags.
                       disableAutoConvert:
                         type: boolean
-                        description: Whether numbers and Booleans stay texts.
+                        description: Keeps numbers and Booleans as strings instead of converting them.
                     required:
                     - type
                     type: object
@@ -802,7 +805,7 @@ spec:
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the stage.
             required:
             - name
             - url
@@ -873,42 +876,42 @@ spec:
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -918,24 +921,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -943,29 +947,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

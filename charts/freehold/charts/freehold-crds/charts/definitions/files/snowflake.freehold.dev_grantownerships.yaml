@@ -49,10 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'Who owns an object, or the objects to come in a database or schema. What Freehold''s own role owns is
-          given away;
+        description: 'Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects
+          owned by
 
-          what another role owns is taken from it only where managementPolicies.adoptionPolicy is adopt.'
+          a role other than Freehold''s are transferred only if managementPolicies.adoptionPolicy is adopt.'
         required:
         - spec
         properties:
@@ -63,11 +63,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: Who owns an object, or the objects to come in a database or schema. What Freehold's own role owns
-              is given away; what another role owns is taken from it only where managementPolicies.adoptionPolicy is adopt.
+            description: Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects
+              owned by a role other than Freehold's are transferred only if managementPolicies.adoptionPolicy is adopt.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -79,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -88,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -99,44 +100,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -209,7 +212,7 @@ spec:
                 - WAREHOUSE
                 - WORKSPACE
                 type: string
-                description: What it is. Can't be changed.
+                description: Type of the object. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'objectType can''t be changed: it is part of what the object is; make another resource, and delete
@@ -218,16 +221,17 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
-                description: 'The object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME, by its type; with argument types
-                  for a function or procedure: DB.S.F(NUMBER). Names in double quotes keep their case. Can''t be changed.'
+                description: 'Name of the object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME depending on its type. For
+                  a function or procedure, add the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive.
+                  Can''t be changed.'
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'objectName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               objectRef:
-                description: 'The resource that declares it, in place of its name. Nothing is transferred while that isn''t
-                  ready, not back either: use objectName where Freehold''s role doesn''t have the new owner''s. Can''t be
-                  changed.'
+                description: Reference to the resource that manages the object. Alternative to objectName. Ownership is neither
+                  transferred nor returned while that resource is not ready, so use objectName if Freehold's role does not
+                  inherit the new owner role. Can't be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -238,9 +242,9 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                   kind:
-                    description: Its kind.
+                    description: Kind of the referenced resource.
                     enum:
                     - AccountRole
                     - Alert
@@ -280,11 +284,11 @@ spec:
                   message: 'objectRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               future:
-                description: 'All objects of a type that are yet to come. What is there keeps its owner. One role at a time
-                  can have them: delete this resource before another role gets them. Can''t be changed.'
+                description: Selects future objects of a type. Existing objects keep their owner. Only one role can own future
+                  objects, so delete this resource before granting them to another role. Can't be changed.
                 properties:
                   objectTypePlural:
-                    description: What they are.
+                    description: Type of the objects, in plural form, such as TABLES.
                     enum:
                     - AGENTS
                     - ALERTS
@@ -326,9 +330,9 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Stored name of the database.
+                    description: Name of the database in Snowflake. Case-sensitive.
                   inDatabaseRef:
-                    description: The Database, in place of its name. Can't be changed.
+                    description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -339,7 +343,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -351,9 +355,9 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                    description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   inSchemaRef:
-                    description: The Schema, in place of its name. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -364,7 +368,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -394,11 +398,11 @@ spec:
                   message: 'future can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               all:
-                description: 'All objects of a type that are there: each is given away by itself, a new one at the next resync.
-                  Can''t be changed.'
+                description: Selects all existing objects of a type. Each object is transferred separately, and new objects
+                  are transferred at the next resync. Can't be changed.
                 properties:
                   objectTypePlural:
-                    description: What they are.
+                    description: Type of the objects, in plural form, such as TABLES.
                     enum:
                     - AGENTS
                     - AGGREGATION POLICIES
@@ -451,9 +455,9 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Stored name of the database.
+                    description: Name of the database in Snowflake. Case-sensitive.
                   inDatabaseRef:
-                    description: The Database, in place of its name. Can't be changed.
+                    description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -464,7 +468,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -476,9 +480,9 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                    description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   inSchemaRef:
-                    description: The Schema, in place of its name. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -489,7 +493,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -523,9 +527,9 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Stored name of the role that owns it.
+                description: Name of the account role that becomes the owner. Case-sensitive.
               accountRoleRef:
-                description: The AccountRole that owns it, in place of its name.
+                description: Reference to the AccountRole resource that becomes the owner. Alternative to accountRole.
                 properties:
                   name:
                     description: Name of the resource.
@@ -536,16 +540,17 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
               databaseRole:
                 maxLength: 1024
                 type: string
-                description: 'The database role that owns it, as DATABASE.ROLE: of the database that the object lies in.'
+                description: Database role that becomes the owner, as DATABASE.ROLE. It must be in the same database as the
+                  object.
               databaseRoleRef:
-                description: The DatabaseRole that owns it, in place of its name.
+                description: Reference to the DatabaseRole resource that becomes the owner. Alternative to databaseRole.
                 properties:
                   name:
                     description: Name of the resource.
@@ -556,7 +561,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -565,16 +570,16 @@ spec:
                 - COPY
                 - REVOKE
                 type: string
-                description: 'What becomes of privileges on the object: COPY has the new owner be their grantor, REVOKE takes
-                  them from all who have them. Without it Snowflake transfers nothing that has been granted on.'
+                description: Handling of existing grants on the object. COPY keeps them, with the new owner as grantor. REVOKE
+                  revokes them. If unset, Snowflake rejects the transfer of an object that has grants.
               onDelete:
                 enum:
                 - Keep
                 - ReturnToOperatorRole
                 type: string
-                description: What becomes of the ownership when this resource goes. Keep, the default, leaves it. ReturnToOperatorRole
-                  gives it to the role that this resource works as, with all privileges on the object kept, unless somebody
-                  has passed it on meanwhile. Of objects to come it is revoked either way.
+                description: Handling of ownership when this resource is deleted. Keep, the default, leaves it unchanged.
+                  ReturnToOperatorRole transfers it to the role that this resource uses and keeps all grants on the object,
+                  unless ownership has since been transferred again. Future ownership is always revoked.
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) == 1'
@@ -634,42 +639,42 @@ spec:
                 this one when it isn''t needed'
               fieldPath: .all
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -679,24 +684,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -704,29 +710,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

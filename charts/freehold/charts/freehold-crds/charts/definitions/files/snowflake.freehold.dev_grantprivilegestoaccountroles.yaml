@@ -49,7 +49,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: Privileges on the account, or on an object, or on objects to come, that an account role has.
+        description: Grants privileges on the account or on objects to an account role, including future grants.
         required:
         - spec
         properties:
@@ -60,10 +60,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: Privileges on the account, or on an object, or on objects to come, that an account role has.
+            description: Grants privileges on the account or on objects to an account role, including future grants.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -75,7 +75,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -84,8 +85,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -95,52 +96,54 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               privileges:
-                description: The privileges, such as SELECT. Each is granted, watched and taken back by itself; others are
-                  left alone.
+                description: Privileges to grant, such as SELECT. Each is granted, checked for drift and revoked separately.
+                  Unlisted privileges are not managed.
                 items:
                   maxLength: 255
                   minLength: 1
@@ -152,24 +155,25 @@ spec:
                 x-kubernetes-list-type: set
               allPrivileges:
                 type: boolean
-                description: 'All privileges on the object that this release knows, in place of a list: each is granted, watched
-                  and taken back by itself. Which these are grows with releases. Not on the account, stages and tags.'
+                description: Grants every privilege that this Freehold release knows for the object type. Alternative to privileges.
+                  Each is granted, checked for drift and revoked separately, and later releases may add more. Not supported
+                  for the account, stages or tags.
               withGrantOption:
                 type: boolean
-                description: 'Whether they may be passed on. Leave it out in a managed access schema: nobody passes anything
-                  on there, and Snowflake shows the option as false.'
+                description: Allows the grantee to grant the privileges to other roles. Omit it in a managed access schema,
+                  where grantees cannot grant privileges and Snowflake reports the option as false.
               accountRole:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Stored name of the role. Can't be changed.
+                description: Name of the grantee role in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'accountRole can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               accountRoleRef:
-                description: The AccountRole, in place of its name. Can't be changed.
+                description: Reference to the grantee AccountRole resource. Alternative to accountRole. Can't be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -180,7 +184,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -190,16 +194,16 @@ spec:
                     delete this one when it isn''t needed'
               onAccount:
                 type: boolean
-                description: Whether they are on the account itself. Can't be changed.
+                description: Set to true to grant the privileges on the account itself. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'onAccount can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               onAccountObject:
-                description: The object of the account that they are on. Can't be changed.
+                description: Grants the privileges on an account-level object. Can't be changed.
                 properties:
                   objectType:
-                    description: What it is.
+                    description: Type of the object.
                     enum:
                     - COMPUTE POOL
                     - CONNECTION
@@ -218,9 +222,9 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Its stored name.
+                    description: Name of the object in Snowflake. Case-sensitive.
                   objectRef:
-                    description: The resource that declares it, in place of its name.
+                    description: Reference to the resource that manages the object. Alternative to objectName.
                     properties:
                       name:
                         description: Name of the resource.
@@ -231,9 +235,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                       kind:
-                        description: Its kind.
+                        description: Kind of the referenced resource.
                         enum:
                         - Database
                         - ResourceMonitor
@@ -257,15 +261,16 @@ spec:
                   message: 'onAccountObject can''t be changed: it is part of what the object is; make another resource, and
                     delete this one when it isn''t needed'
               onSchema:
-                description: The schema that they are on, or the schemas to come. Can't be changed.
+                description: Grants the privileges on one schema, or on all existing or future schemas in a database. Can't
+                  be changed.
                 properties:
                   schemaName:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                    description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   schemaRef:
-                    description: The Schema, in place of its name. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to schemaName. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -276,7 +281,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -289,10 +294,10 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: 'Stored name of the database all of whose schemas are meant: each is granted on by itself,
-                      a new one at the next resync.'
+                    description: Selects all existing schemas in this database. Case-sensitive. Each schema gets a separate
+                      grant, and new schemas get theirs at the next resync.
                   allSchemasInDatabaseRef:
-                    description: That Database, in place of its name. Can't be changed.
+                    description: Reference to a Database resource. Alternative to allSchemasInDatabase. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -303,7 +308,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -316,9 +321,9 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Stored name of the database whose schemas to come are meant.
+                    description: Selects future schemas in this database. Case-sensitive.
                   futureSchemasInDatabaseRef:
-                    description: That Database, in place of its name. Can't be changed.
+                    description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Can't be changed.
                     properties:
                       name:
                         description: Name of the resource.
@@ -329,7 +334,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
@@ -360,7 +365,8 @@ spec:
                   message: 'onSchema can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               onSchemaObject:
-                description: The object in a schema that they are on, or the objects to come. Can't be changed.
+                description: Grants the privileges on one schema-level object, or on all existing or future objects of a type.
+                  Can't be changed.
                 properties:
                   objectType:
                     enum:
@@ -425,15 +431,15 @@ spec:
                     - VIEW
                     - WORKSPACE
                     type: string
-                    description: What it is.
+                    description: Type of the object.
                   objectName:
                     maxLength: 4096
                     minLength: 1
                     type: string
-                    description: 'The object, as DATABASE.SCHEMA.NAME, with argument types for a function or procedure: DB.S.F(NUMBER,
-                      VARCHAR). Names in double quotes keep their case.'
+                    description: 'Name of the object, as DATABASE.SCHEMA.NAME. For a function or procedure, add the argument
+                      types: DB.S.F(NUMBER, VARCHAR). Double-quoted parts are case-sensitive.'
                   objectRef:
-                    description: The resource that declares it, in place of its name.
+                    description: Reference to the resource that manages the object. Alternative to objectName.
                     properties:
                       name:
                         description: Name of the resource.
@@ -444,9 +450,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                       kind:
-                        description: Its kind.
+                        description: Kind of the referenced resource.
                         enum:
                         - Alert
                         - ExternalStage
@@ -472,11 +478,11 @@ spec:
                     - kind
                     type: object
                   all:
-                    description: 'All objects of a type that are there: each is granted on by itself, a new one at the next
-                      resync. What others have granted on one of them stays theirs.'
+                    description: Selects all existing objects of a type. Each object gets a separate grant, and new objects
+                      get theirs at the next resync. Grants that others made on these objects are not taken over.
                     properties:
                       objectTypePlural:
-                        description: What they are.
+                        description: Type of the objects, in plural form, such as TABLES.
                         enum:
                         - AGENTS
                         - AGGREGATION POLICIES
@@ -538,9 +544,9 @@ spec:
                         minLength: 1
                         pattern: ^[^\x00]+$
                         type: string
-                        description: Stored name of the database.
+                        description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: The Database, in place of its name. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -551,7 +557,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -563,9 +569,9 @@ spec:
                         maxLength: 1024
                         minLength: 1
                         type: string
-                        description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                        description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: The Schema, in place of its name. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -576,7 +582,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -600,10 +606,10 @@ spec:
                         and delete this one when it isn''t needed'
                       fieldPath: .inSchemaRef
                   future:
-                    description: All objects of a type that are yet to come.
+                    description: Selects future objects of a type.
                     properties:
                       objectTypePlural:
-                        description: What they are.
+                        description: Type of the objects, in plural form, such as TABLES.
                         enum:
                         - AGENTS
                         - ALERTS
@@ -657,9 +663,9 @@ spec:
                         minLength: 1
                         pattern: ^[^\x00]+$
                         type: string
-                        description: Stored name of the database.
+                        description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: The Database, in place of its name. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -670,7 +676,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -682,9 +688,9 @@ spec:
                         maxLength: 1024
                         minLength: 1
                         type: string
-                        description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                        description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: The Schema, in place of its name. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -695,7 +701,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -719,11 +725,12 @@ spec:
                         and delete this one when it isn''t needed'
                       fieldPath: .inSchemaRef
                   inherited:
-                    description: 'All objects of a type, now and to come, by one inherited grant, which can''t be passed on.
-                      It is a preview: the account''s FEATURE_RBAC_INHERITED_GRANTS must be ENABLED.'
+                    description: Selects existing and future objects of a type with a single inherited grant, which does not
+                      support the grant option. This Snowflake preview feature requires FEATURE_RBAC_INHERITED_GRANTS to be
+                      ENABLED on the account.
                     properties:
                       objectTypePlural:
-                        description: What they are.
+                        description: Type of the objects, in plural form, such as TABLES.
                         enum:
                         - AGENTS
                         - ALERTS
@@ -777,9 +784,9 @@ spec:
                         minLength: 1
                         pattern: ^[^\x00]+$
                         type: string
-                        description: Stored name of the database.
+                        description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: The Database, in place of its name. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -790,7 +797,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -802,9 +809,9 @@ spec:
                         maxLength: 1024
                         minLength: 1
                         type: string
-                        description: The schema, as DATABASE.SCHEMA; names in double quotes keep their case.
+                        description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: The Schema, in place of its name. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
                         properties:
                           name:
                             description: Name of the resource.
@@ -815,7 +822,7 @@ spec:
                             maxLength: 253
                             minLength: 1
                             type: string
-                            description: Its namespace; by default that of the referring resource.
+                            description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         required:
                         - name
                         type: object
@@ -825,7 +832,7 @@ spec:
                             and delete this one when it isn''t needed'
                       inAccount:
                         type: boolean
-                        description: Whether those of every database are meant. For account roles alone.
+                        description: Selects the objects in every database of the account. Supported for account roles only.
                     required:
                     - objectTypePlural
                     type: object
@@ -901,42 +908,42 @@ spec:
                 and delete this one when it isn''t needed'
               fieldPath: .onSchemaObject
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -946,24 +953,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -971,29 +979,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

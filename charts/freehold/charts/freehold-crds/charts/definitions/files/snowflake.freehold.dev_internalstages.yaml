@@ -55,7 +55,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A place for files in Snowflake's own storage.
+        description: 'A Snowflake internal stage: a location for files in Snowflake-managed storage.'
         required:
         - spec
         properties:
@@ -66,10 +66,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A place for files in Snowflake's own storage.
+            description: 'A Snowflake internal stage: a location for files in Snowflake-managed storage.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -81,7 +81,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -90,8 +91,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -101,44 +102,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -149,13 +152,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -166,7 +171,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -179,13 +184,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -196,7 +202,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -205,7 +211,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -215,12 +221,12 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               encryption:
-                description: 'How the files are encrypted. It can''t be changed: another stage would be without the files.
+                description: 'Encryption of the files. Cannot be changed in place, and recreating the stage loses its files.
                   Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 properties:
                   type:
-                    description: 'By the client and by the server (SNOWFLAKE_FULL), which is the default, or by the server
-                      alone (SNOWFLAKE_SSE), which files need that are read by pre-signed URLs. Some changes need the annotation
+                    description: 'Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE
+                      is server-side only and is required to read files through pre-signed URLs. Some changes need the annotation
                       freehold.dev/force-new: the object is dropped and created again.'
                     enum:
                     - SNOWFLAKE_FULL
@@ -230,18 +236,19 @@ spec:
                 - type
                 type: object
               directory:
-                description: 'The directory table, which lists the files. Some changes need the annotation freehold.dev/force-new:
+                description: 'Directory table, which lists the files on the stage. Some changes need the annotation freehold.dev/force-new:
                   the object is dropped and created again.'
                 properties:
                   enable:
-                    description: Whether there is one. Streams on a stage without one fail.
+                    description: Enables the directory table. Streams on the stage fail without it.
                     type: boolean
                   refreshOnCreate:
                     type: boolean
-                    description: Whether it is filled at creation. Snowflake took it in the past, and may refuse it.
+                    description: Refreshes the directory table when the stage is created. Snowflake used to accept this option
+                      and may now reject it.
                   autoRefresh:
                     type: boolean
-                    description: 'Whether it is refreshed when files change. No change leads from one to the other. Some changes
+                    description: 'Refreshes the directory table when files change. Cannot be changed in place. Some changes
                       need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 required:
                 - enable
@@ -251,16 +258,15 @@ spec:
                   message: 'autoRefresh, refreshOnCreate: set enable to true, or leave them out'
                   rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate))
               fileFormat:
-                description: How the files are read.
+                description: File format of the staged files.
                 properties:
                   formatName:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'Fully-qualified name of a file format as SQL reads it: DATABASE.SCHEMA.NAME, with parts
-                      quoted where they must be.'
+                    description: Fully qualified name of a file format, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                   formatRef:
-                    description: The FileFormat, in place of its name.
+                    description: Reference to a FileFormat resource. Alternative to formatName.
                     properties:
                       name:
                         description: Name of the resource.
@@ -271,17 +277,16 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
                   options:
-                    description: A type with its options, which belong to the stage alone. Options that are left out have
-                      their defaults.
+                    description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'What the files are. No change leads from one to another. Some changes need the annotation
-                          freehold.dev/force-new: the object is dropped and created again.'
+                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
+                          the object is dropped and created again.'
                         enum:
                         - CSV
                         - JSON
@@ -303,97 +308,96 @@ spec:
                         - LZO
                         - SNAPPY
                         type: string
-                        description: How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY.
+                        description: Compression algorithm. AUTO detects it from the file, and means SNAPPY for PARQUET.
                       recordDelimiter:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: 'What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values,
-                          or NONE.'
+                        description: 'Record delimiter: literal characters, escape sequences (\n), hex (\xC2\xA2) or octal
+                          values, or NONE.'
                       fieldDelimiter:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: What ends a field, spelled as recordDelimiter.
+                        description: Field delimiter, in the same syntax as recordDelimiter.
                       multiLine:
                         type: boolean
-                        description: Whether a record may go over several lines.
+                        description: Allows a record to span multiple lines.
                       fileExtension:
                         maxLength: 256
                         type: string
-                        description: Extension of files that are unloaded; by default it follows from type and compression.
+                        description: Extension of unloaded files. By default, it is derived from the type and compression.
                       parseHeader:
                         type: boolean
-                        description: Whether the first row has the names of columns.
+                        description: Reads column names from the first row.
                       skipHeader:
                         minimum: 0
                         type: integer
-                        description: Lines at the start of a file that are skipped.
+                        description: Number of lines to skip at the start of a file.
                         format: int64
                       skipBlankLines:
                         type: boolean
-                        description: Whether blank lines are skipped; else they end in an error.
+                        description: Skips blank lines. Otherwise they cause an error.
                       dateFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of dates, or AUTO.
+                        description: Format of date values, or AUTO.
                       timeFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of times, or AUTO.
+                        description: Format of time values, or AUTO.
                       timestampFormat:
                         maxLength: 256
                         minLength: 1
                         type: string
-                        description: Format of timestamps, or AUTO.
+                        description: Format of timestamp values, or AUTO.
                       binaryFormat:
                         enum:
                         - HEX
                         - BASE64
                         - UTF8
                         type: string
-                        description: How binary values are written as text.
+                        description: Encoding of binary values.
                       escape:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The character that escapes others in every field, or NONE.
+                        description: Escape character for all fields, or NONE.
                       escapeUnenclosedField:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The character that escapes others in fields without enclosure, or NONE. By default the
-                          backslash.
+                        description: Escape character for unenclosed fields, or NONE. Defaults to a backslash.
                       trimSpace:
                         type: boolean
-                        description: Whether blanks around values are removed.
+                        description: Removes leading and trailing whitespace from values.
                       fieldOptionallyEnclosedBy:
                         maxLength: 16
                         minLength: 1
                         type: string
-                        description: The single or double quote around texts, or NONE.
+                        description: 'Character that encloses strings: a single quote, a double quote, or NONE.'
                       nullIf:
                         items:
                           maxLength: 1024
                           type: string
                         maxItems: 100
                         type: array
-                        description: Texts that stand for NULL, as they stand in the file. By default \N in CSV, and none
-                          elsewhere.
+                        description: Strings that represent NULL, exactly as they appear in the file. Defaults to \N for CSV
+                          and to an empty list for other types.
                       errorOnColumnCountMismatch:
                         type: boolean
-                        description: Whether another number of fields than the table has columns is an error.
+                        description: Raises an error if the number of fields differs from the number of table columns.
                       replaceInvalidCharacters:
                         type: boolean
-                        description: Whether invalid UTF-8 is replaced.
+                        description: Replaces invalid UTF-8 characters.
                       emptyFieldAsNull:
                         type: boolean
-                        description: Whether an empty field is NULL.
+                        description: Loads empty fields as NULL.
                       skipByteOrderMark:
                         type: boolean
-                        description: Whether a byte order mark is skipped.
+                        description: Skips a byte order mark.
                       encoding:
                         enum:
                         - BIG5
@@ -434,43 +438,43 @@ spec:
                         description: Character set of the files.
                       enableOctal:
                         type: boolean
-                        description: Whether numbers may be octal.
+                        description: Enables parsing of octal numbers.
                       allowDuplicate:
                         type: boolean
-                        description: Whether a field may occur twice in an object; the last one counts.
+                        description: Allows duplicate field names in an object. The last value is kept.
                       stripOuterArray:
                         type: boolean
-                        description: Whether the outermost brackets are removed, so that each item is a record.
+                        description: Removes the outer array, so that each element becomes a record.
                       stripNullValues:
                         type: boolean
-                        description: Whether fields and items that are null are removed.
+                        description: Removes object fields and array elements that are null.
                       ignoreUtf8Errors:
                         type: boolean
-                        description: 'Whether invalid UTF-8 is replaced: the older name of replaceInvalidCharacters.'
+                        description: Replaces invalid UTF-8 characters. Legacy name of replaceInvalidCharacters.
                       snappyCompression:
                         type: boolean
-                        description: Whether files that are unloaded are compressed by Snappy. Snowflake doesn't tell it afterwards.
+                        description: Compresses unloaded files with Snappy. Snowflake does not report this option.
                       binaryAsText:
                         type: boolean
-                        description: Whether columns without a logical type are read as UTF-8 text.
+                        description: Reads columns without a logical type as UTF-8 text.
                       useLogicalType:
                         type: boolean
-                        description: Whether logical types in the files are heeded.
+                        description: Uses the logical types in the files.
                       useVectorizedScanner:
                         type: boolean
-                        description: Whether the faster scanner is used.
+                        description: Uses the faster vectorized scanner.
                       preserveSpace:
                         type: boolean
-                        description: Whether blanks around the content of elements stay.
+                        description: Preserves leading and trailing whitespace in element content.
                       stripOuterElement:
                         type: boolean
-                        description: Whether the outermost element is removed, so that each one inside is a record.
+                        description: Removes the outer element, so that each child element becomes a record.
                       disableSnowflakeData:
                         type: boolean
-                        description: Whether Snowflake's own tags aren't recognised.
+                        description: Disables recognition of Snowflake semi-structured data tags.
                       disableAutoConvert:
                         type: boolean
-                        description: Whether numbers and Booleans stay texts.
+                        description: Keeps numbers and Booleans as strings instead of converting them.
                     required:
                     - type
                     type: object
@@ -600,7 +604,7 @@ spec:
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the stage.
             required:
             - name
             type: object
@@ -630,42 +634,42 @@ spec:
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -675,24 +679,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -700,29 +705,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

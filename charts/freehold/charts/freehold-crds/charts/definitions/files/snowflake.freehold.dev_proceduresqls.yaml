@@ -55,7 +55,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A procedure whose source is a block of Snowflake Scripting.
+        description: A Snowflake stored procedure written in Snowflake Scripting.
         required:
         - spec
         properties:
@@ -66,10 +66,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A procedure whose source is a block of Snowflake Scripting.
+            description: A Snowflake stored procedure written in Snowflake Scripting.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -81,7 +81,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -90,8 +91,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -101,44 +102,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -149,13 +152,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -166,7 +171,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -179,13 +184,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -196,7 +202,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -205,7 +211,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -216,17 +222,17 @@ spec:
                     one when it isn''t needed'
               arguments:
                 items:
-                  description: An argument.
+                  description: An argument of a function or procedure.
                   properties:
                     name:
-                      description: Its name as it is stored. SQL sources fold bare words to upper case, so that X is easiest
-                        to refer to.
+                      description: Name of the argument. Case-sensitive. Prefer uppercase, because SQL bodies convert unquoted
+                        identifiers to uppercase.
                       maxLength: 255
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
                     type:
-                      description: 'Its data type. Length, precision and scale don''t count: Snowflake leaves them out.'
+                      description: Data type of the argument. Snowflake ignores length, precision and scale.
                       maxLength: 1024
                       minLength: 1
                       type: string
@@ -234,7 +240,8 @@ spec:
                       maxLength: 4096
                       minLength: 1
                       type: string
-                      description: 'Makes it optional: the expression that stands in for it. Texts have their own single quotes.'
+                      description: Default expression, which makes the argument optional. Enclose string literals in single
+                        quotes.
                   required:
                   - name
                   - type
@@ -242,32 +249,33 @@ spec:
                 maxItems: 500
                 minItems: 1
                 type: array
-                description: 'The arguments, in order; none by default. Their types tell it from others of its name: with
-                  other types it is another one, which takes a resource of its own. A change needs the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: 'Arguments, in order. Defaults to none. The argument types identify the overload, so different
+                  types require a separate resource. A change needs the annotation freehold.dev/force-new: the object is dropped
+                  and created again.'
               returns:
-                description: 'What comes back: a data type, or TABLE (<column> <type>, ...).'
+                description: 'Return type: a data type, or TABLE (<column> <type>, ...).'
                 maxLength: 65536
                 minLength: 1
                 type: string
               returnsNotNull:
                 type: boolean
-                description: Whether it promises never to return NULL. Snowflake trusts the promise.
+                description: Declares that the result is never NULL. Snowflake does not verify this.
               nullInputBehavior:
                 enum:
                 - CALLED ON NULL INPUT
                 - RETURNS NULL ON NULL INPUT
                 - STRICT
                 type: string
-                description: 'Whether it is called when an argument is NULL, or NULL comes back at once. STRICT means the
-                  latter. A change needs the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Behavior if an argument is NULL: call the routine anyway, or return NULL immediately. STRICT
+                  is the same as RETURNS NULL ON NULL INPUT. A change needs the annotation freehold.dev/force-new: the object
+                  is dropped and created again.'
               volatility:
                 enum:
                 - VOLATILE
                 - IMMUTABLE
                 type: string
-                description: 'Whether equal arguments may give different results. A change needs the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: 'VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. A change
+                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
               logLevel:
                 enum:
                 - TRACE
@@ -278,7 +286,7 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which log messages are kept. Takes effect only with an event table.
+                description: Minimum severity of the log messages to capture. Requires an event table.
               logEventLevel:
                 enum:
                 - TRACE
@@ -289,13 +297,13 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which events are logged.
+                description: Minimum severity of the events to log.
               metricLevel:
                 enum:
                 - ALL
                 - NONE
                 type: string
-                description: Whether metrics are collected.
+                description: Controls whether metrics are collected.
               traceLevel:
                 enum:
                 - ALWAYS
@@ -303,24 +311,24 @@ spec:
                 - PROPAGATE
                 - 'OFF'
                 type: string
-                description: When spans are traced. Takes effect only with an event table.
+                description: Controls when trace spans are captured. Requires an event table.
               enableConsoleOutput:
                 type: boolean
-                description: Whether it may write to the console.
+                description: Allows the routine to write to the console.
               secure:
                 type: boolean
-                description: Whether only its owner can read what it does.
+                description: Hides the procedure's definition from all roles except its owner.
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the procedure.
               executeAs:
                 enum:
                 - OWNER
                 - CALLER
                 - RESTRICTED CALLER
                 type: string
-                description: 'With whose rights it runs: the owner''s by default, or those of whoever calls it.'
+                description: 'Privileges with which the procedure runs: the owner''s (the default) or the caller''s.'
               autoEventLogging:
                 enum:
                 - LOGGING
@@ -328,9 +336,10 @@ spec:
                 - ALL
                 - 'OFF'
                 type: string
-                description: What is logged of each statement in it.
+                description: Telemetry to record automatically for each statement in the procedure.
               body:
-                description: The block, from BEGIN or DECLARE to END. Names in it without quotes are folded to upper case.
+                description: Snowflake Scripting block, from BEGIN or DECLARE to END. Unquoted identifiers in it are converted
+                  to uppercase.
                 maxLength: 1000000
                 minLength: 1
                 type: string
@@ -365,42 +374,42 @@ spec:
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -410,24 +419,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -435,29 +445,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

@@ -51,8 +51,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A Snowflake account, the credentials for it, and which namespaces, databases, schemas and roles may be
-          used.
+        description: 'A connection to a Snowflake account, with its credentials and the allowed namespaces, databases, schemas
+          and
+
+          roles.'
         required:
         - spec
         properties:
@@ -63,14 +65,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: A Snowflake account, the credentials for it, and which namespaces, databases, schemas and roles may
-              be used.
+            description: A connection to a Snowflake account, with its credentials and the allowed namespaces, databases,
+              schemas and roles.
             properties:
               account:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: The account as ORGANIZATION-ACCOUNT, or a legacy locator. Can't be changed.
+                description: Account identifier in the form ORGANIZATION-ACCOUNT, or a legacy account locator. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'account can''t be changed: it is part of what the object is; make another resource, and delete
@@ -79,7 +81,7 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: The organization, together with accountName in place of account. Can't be changed.
+                description: Name of the organization. Use with accountName instead of account. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'organizationName can''t be changed: it is part of what the object is; make another resource, and
@@ -88,7 +90,7 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: The account's name within the organization. Can't be changed.
+                description: Name of the account within the organization. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'accountName can''t be changed: it is part of what the object is; make another resource, and delete
@@ -97,20 +99,20 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: Region and cloud of a legacy locator, for example eu-central-1 or west-europe.azure.
+                description: Region and cloud of a legacy account locator, for example eu-central-1 or west-europe.azure.
               host:
                 maxLength: 253
                 minLength: 1
                 type: string
-                description: Host to connect to, for private links. The installation's allowedHosts must admit it.
+                description: Host to connect to, for private connectivity. Must be in the installation's allowedHosts.
               port:
                 maximum: 65535
                 minimum: 1
                 type: integer
-                description: Port to connect to; 443 by default.
+                description: Port to connect to. Defaults to 443.
                 format: int64
               protocol:
-                description: Snowflake is spoken to over TLS alone.
+                description: Connection protocol. Only https is supported.
                 type: string
                 enum:
                 - https
@@ -119,13 +121,13 @@ spec:
                 maxLength: 65536
                 pattern: ^\s*-----BEGIN CERTIFICATE-----
                 type: string
-                description: Certificates in PEM form to trust instead of the public ones.
+                description: PEM-encoded CA certificates to trust instead of the public CAs.
               user:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: Login name of the user. With OAuth it may be left out; with WorkloadIdentity the token says it.
-                  Can't be changed.
+                description: Login name of the user. Optional for OAuth. Must be omitted for WorkloadIdentity, where the token
+                  identifies the user. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'user can''t be changed: it is part of what the object is; make another resource, and delete this
@@ -135,15 +137,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role of the session; owns what is created. By default the user's default role.
+                description: Session role, which owns the objects that Freehold creates. Defaults to the user's default role.
               warehouse:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Warehouse for the few queries that need one.
+                description: Warehouse for the few queries that require one.
               authenticationType:
-                description: How to log in.
+                description: Authentication method.
                 enum:
                 - KeyPair
                 - UsernamePassword
@@ -153,10 +155,11 @@ spec:
                 - OAuthClientCredentials
                 type: string
               credentials:
-                description: The Secret to log in with.
+                description: Secret that holds the login credentials.
                 properties:
                   secretRef:
-                    description: The private key (PEM, DER, or base64 of either), the password, or the token.
+                    description: Secret key that holds the private key (PEM, DER, or either in base64), the password or the
+                      token.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -164,7 +167,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -176,7 +179,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Key of the same Secret that holds the passphrase of an encrypted private key.
+                    description: Key in the same Secret that holds the passphrase of an encrypted private key.
                 required:
                 - secretRef
                 type: object
@@ -184,12 +187,12 @@ spec:
                 description: OAuth client credentials.
                 properties:
                   clientId:
-                    description: Client id.
+                    description: OAuth client ID.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   clientSecretRef:
-                    description: Client secret.
+                    description: Secret key that holds the OAuth client secret.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -197,7 +200,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -206,8 +209,8 @@ spec:
                     - key
                     type: object
                   tokenRequestURL:
-                    description: Where tokens are asked for, one for each log-in; redirects aren't followed. The installation's
-                      allowedHosts must admit its host.
+                    description: URL of the token endpoint. A token is requested for each login. Redirects are not followed.
+                      The host must be in the installation's allowedHosts.
                     maxLength: 2048
                     pattern: ^https://
                     type: string
@@ -215,18 +218,19 @@ spec:
                     maxLength: 4096
                     minLength: 1
                     type: string
-                    description: Scope to ask for; by default session:role:<ROLE> for the role of the session, and none where
-                      that isn't set.
+                    description: OAuth scope to request. Defaults to session:role:<ROLE> for the session role, or to no scope
+                      if no role is set.
                 required:
                 - clientId
                 - clientSecretRef
                 - tokenRequestURL
                 type: object
               workloadIdentity:
-                description: Workload identity. The installation must have one, and admit the namespace.
+                description: Workload identity settings. The installation must have a workload identity and allow this namespace
+                  to use it.
                 properties:
                   provider:
-                    description: Who issues the token.
+                    description: Issuer of the token. Only OIDC is supported.
                     enum:
                     - OIDC
                     - AWS
@@ -236,15 +240,16 @@ spec:
                     default: OIDC
                   tokenFilePath:
                     type: string
-                    description: 'Not supported: where the token is, the chart says alone: remove the field. File of the token.'
+                    description: 'Not supported: where the token is, the chart says alone: remove the field. Path of the token
+                      file.'
                   audience:
                     type: string
                     description: 'Not supported: the chart''s workloadIdentity.audience says it: remove the field. Audience
                       of the token.'
                   entraResource:
                     type: string
-                    description: 'Not supported: it goes with provider Azure: remove the field. Azure: resource id of the
-                      token.'
+                    description: 'Not supported: it goes with provider Azure: remove the field. Microsoft Entra resource ID
+                      of the token. Azure only.'
                 type: object
                 x-kubernetes-validations:
                 - rule: '!has(self.tokenFilePath)'
@@ -263,24 +268,25 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Namespaces whose resources may use this ProviderConfig. Empty means its own; "*" means all.
+                description: Namespaces whose resources may use this ProviderConfig. If empty, only its own namespace is allowed.
+                  "*" allows all namespaces.
               allowedNamespaceSelector:
-                description: Labels of further namespaces that may use it.
+                description: Selects additional namespaces that may use this ProviderConfig.
                 properties:
                   matchLabels:
                     type: object
-                    description: Exact values.
+                    description: Labels that must match exactly.
                     additionalProperties:
                       type: string
                   matchExpressions:
                     items:
-                      description: One requirement on a label.
+                      description: A label selector requirement.
                       properties:
                         key:
-                          description: Label.
+                          description: Label key that the requirement applies to.
                           type: string
                         operator:
-                          description: How the label's value is compared.
+                          description: Relationship of the key to the values.
                           enum:
                           - In
                           - NotIn
@@ -291,13 +297,13 @@ spec:
                           items:
                             type: string
                           type: array
-                          description: Values for In and NotIn.
+                          description: Values for the In and NotIn operators.
                       required:
                       - key
                       - operator
                       type: object
                     type: array
-                    description: Requirements that must all hold.
+                    description: Label requirements. All of them must be met.
                 type: object
               allowedDatabases:
                 items:
@@ -306,7 +312,7 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Databases that resources may name, exactly as stored. Empty or "*" means all.
+                description: Databases that resources may use. Case-sensitive. Empty or "*" allows all databases.
               allowedSchemas:
                 items:
                   maxLength: 513
@@ -314,8 +320,8 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: 'Schemas that resources may name: SCHEMA in any allowed database, or DATABASE.SCHEMA. Empty or
-                  "*" means all.'
+                description: Schemas that resources may use, as SCHEMA (in any allowed database) or DATABASE.SCHEMA. Empty
+                  or "*" allows all schemas.
               allowedRoles:
                 items:
                   maxLength: 513
@@ -323,9 +329,9 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: 'Roles that resources may name: in useRole, and as account roles that they declare, hand out,
-                  give something to or make an owner. Empty means spec.role alone in useRole, and all elsewhere; "*" means
-                  all. Resources of other namespaces may grant spec.role, or something to it, only where it is listed.'
+                description: Account roles that resources may set in useRole, declare, assign, grant to, or make an owner.
+                  If empty, useRole is limited to spec.role and the other uses are unrestricted. "*" allows all roles. Resources
+                  in other namespaces may assign spec.role or grant to it only if it is listed.
               allowedKinds:
                 items:
                   maxLength: 513
@@ -333,7 +339,7 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Kinds that may use this ProviderConfig. Empty or "*" means all.
+                description: Kinds that may use this ProviderConfig. Empty or "*" allows all kinds.
               allowedRefNamespaces:
                 items:
                   maxLength: 513
@@ -341,31 +347,30 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Namespaces that references of resources may point into, beside their own. Empty or "*" means
-                  all.
+                description: Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces.
               proxy:
-                description: HTTP proxy to Snowflake, and to the OAuth token endpoint.
+                description: HTTP proxy for connections to Snowflake and the OAuth token endpoint.
                 properties:
                   host:
-                    description: Its host. The installation's allowedHosts must admit it.
+                    description: Host name of the proxy. Must be in the installation's allowedHosts.
                     maxLength: 253
                     minLength: 1
                     type: string
                   port:
-                    description: Its port.
+                    description: Port of the proxy.
                     maximum: 65535
                     minimum: 1
                     type: integer
                     format: int64
                   protocol:
-                    description: How it is spoken to.
+                    description: Protocol used to connect to the proxy.
                     enum:
                     - http
                     - https
                     type: string
                     default: http
                   credentialsRef:
-                    description: User and password for it, as USER:PASSWORD.
+                    description: Secret key that holds the proxy credentials, in the form USER:PASSWORD.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -373,7 +378,7 @@ spec:
                         minLength: 1
                         type: string
                       key:
-                        description: Key in its data.
+                        description: Key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -385,26 +390,26 @@ spec:
                     maxLength: 4096
                     minLength: 1
                     type: string
-                    description: Hosts and domains that are reached directly, separated by commas.
+                    description: Comma-separated list of hosts and domains that bypass the proxy.
                 required:
                 - host
                 - port
                 type: object
-              budget:
-                description: Statements a second.
+              rateLimit:
+                description: Rate limits for SQL statements.
                 properties:
                   perController:
-                    description: 'By each process of a controller, to the account: 10 a second, 20 at once, unless the chart
-                      says otherwise.'
+                    description: Limit for each controller process in this account. Defaults to 10 statements per second with
+                      a burst of 20, unless the Helm chart overrides it.
                     properties:
                       rate:
-                        description: Statements a second.
+                        description: Sustained rate, in statements per second.
                         maximum: 10000
                         minimum: 1
                         type: integer
                         format: int64
                       burst:
-                        description: Statements at once.
+                        description: Maximum number of statements in a burst.
                         maximum: 10000
                         minimum: 1
                         type: integer
@@ -414,17 +419,17 @@ spec:
                     - burst
                     type: object
                   perAccount:
-                    description: 'By all of them together, to the account: 50 a second, 100 at once, unless the chart says
-                      otherwise.'
+                    description: Limit for all controller processes combined in this account. Defaults to 50 statements per
+                      second with a burst of 100, unless the Helm chart overrides it.
                     properties:
                       rate:
-                        description: Statements a second.
+                        description: Sustained rate, in statements per second.
                         maximum: 10000
                         minimum: 1
                         type: integer
                         format: int64
                       burst:
-                        description: Statements at once.
+                        description: Maximum number of statements in a burst.
                         maximum: 10000
                         minimum: 1
                         type: integer
@@ -435,47 +440,47 @@ spec:
                     type: object
                 type: object
               deletion:
-                description: Defaults and caps of deletion.
+                description: Default deletion policy and deletion limits.
                 properties:
                   default:
                     enum:
                     - Delete
                     - Orphan
                     type: string
-                    description: deletionPolicy of resources that set none. An adopted object that holds data is dropped only
-                      where its resource itself says Delete.
+                    description: deletionPolicy for resources that do not set one. An adopted object that holds data is dropped
+                      only if its resource explicitly sets Delete.
                   maxPerHour:
                     minimum: 0
                     type: integer
-                    description: Most objects that hold data that are dropped within an hour, over all controllers. Beyond
-                      that resources wait, until the hour has room again or the annotation freehold.dev/confirm-deletions-until
-                      says a time to come.
+                    description: Maximum number of data-holding objects dropped per hour, across all controllers. Further
+                      deletions wait until the limit allows them or the freehold.dev/confirm-deletions-until annotation is
+                      set to a future time.
                     format: int64
                 type: object
               resyncInterval:
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
                 type: string
-                description: Time between shallow observations, 10s to 24h; by default the installation's, 5m unless it sets
-                  another.
+                description: Interval between shallow observations, from 10s to 24h. Defaults to the installation's setting,
+                  which is 5m unless changed.
               deepResyncInterval:
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
                 type: string
-                description: Time between deep observations, 1m to 168h; 6h by default.
+                description: Interval between deep observations, from 1m to 168h. Defaults to 6h.
               loginTimeoutSeconds:
                 maximum: 300
                 minimum: 1
                 type: integer
-                description: Time limit of a log-in; 60 by default. What fails within fewer seconds than that may not tell
-                  why.
+                description: Login timeout in seconds. Defaults to 60. With a shorter timeout, a failed login may not report
+                  its cause.
                 format: int64
               requestTimeoutSeconds:
                 maximum: 3600
                 minimum: 1
                 type: integer
-                description: Time limit of a statement, after which Snowflake ends it. Only less than the installation's,
-                  60 by default, makes a difference.
+                description: Statement timeout in seconds, after which Snowflake cancels the statement. Takes effect only
+                  if it is lower than the installation's timeout, which defaults to 60.
                 format: int64
               queryTag:
                 maxLength: 1000
@@ -485,8 +490,8 @@ spec:
               sessionParameters:
                 maxProperties: 50
                 type: object
-                description: Further parameters of the session, in capital letters. Those that Freehold itself sets or relies
-                  on are refused.
+                description: Additional session parameters, with uppercase names. Parameters that Freehold sets or depends
+                  on are rejected.
                 additionalProperties:
                   maxLength: 1000
                   type: string
@@ -582,42 +587,42 @@ spec:
                 this one when it isn''t needed'
               fieldPath: .user
           status:
-            description: What the last log-in found.
+            description: Result of the most recent login.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -627,24 +632,26 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               account:
-                description: The proven account. Written once, by the account controller.
+                description: The verified account. Set once by the account controller.
                 properties:
                   key:
-                    description: 'CURRENT_REGION() and CURRENT_ACCOUNT(), joined by a dot: what identities are computed from.'
+                    description: 'Account key used in object identities: CURRENT_REGION() and CURRENT_ACCOUNT(), joined by
+                      a dot.'
                     type: string
                   name:
-                    description: ORGANIZATION.ACCOUNT, for people.
+                    description: Display name of the account, in the form ORGANIZATION.ACCOUNT.
                     type: string
                   region:
-                    description: CURRENT_REGION().
+                    description: Region of the account, from CURRENT_REGION().
                     type: string
                   locator:
-                    description: CURRENT_ACCOUNT().
+                    description: Account locator, from CURRENT_ACCOUNT().
                     type: string
                 required:
                 - key
@@ -654,27 +661,27 @@ spec:
                 type: object
               user:
                 type: string
-                description: CURRENT_USER().
+                description: User of the session, from CURRENT_USER().
               role:
                 type: string
-                description: CURRENT_ROLE().
+                description: Role of the session, from CURRENT_ROLE().
               version:
                 type: string
-                description: CURRENT_VERSION().
+                description: Snowflake version, from CURRENT_VERSION().
               secretResourceVersion:
                 type: string
-                description: Version of the Secret that was logged in with.
+                description: resourceVersion of the Secret used for the login.
               recentDrops:
                 items:
                   format: date-time
                   type: string
                 type: array
-                description: When objects that hold data were dropped in the past hour; only where spec.deletion.maxPerHour
+                description: Times at which data-holding objects were dropped in the past hour. Recorded only if spec.deletion.maxPerHour
                   is set.
               heldSecret:
                 type: string
-                description: Secret that is held by the finalizer freehold.dev/in-use, so that it doesn't go before what needs
-                  it.
+                description: Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is
+                  needed.
             type: object
             default:
               observedGeneration: -1

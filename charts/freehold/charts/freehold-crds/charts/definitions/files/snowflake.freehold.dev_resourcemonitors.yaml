@@ -47,7 +47,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A limit of the credits that warehouses or the account use, and what is done when it is reached.
+        description: 'A Snowflake resource monitor. It limits the credit usage of warehouses or the account and takes action
+          at given
+
+          thresholds.'
         required:
         - spec
         properties:
@@ -58,10 +61,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: A limit of the credits that warehouses or the account use, and what is done when it is reached.
+            description: A Snowflake resource monitor. It limits the credit usage of warehouses or the account and takes action
+              at given thresholds.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -73,7 +77,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -82,8 +87,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -93,51 +98,53 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: 'The monitor''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the resource monitor in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -149,7 +156,7 @@ spec:
               creditQuota:
                 minimum: 1
                 type: integer
-                description: Credits of an interval. Without it there is no limit.
+                description: Number of credits allowed per interval. If unset, there is no limit.
                 format: int64
               frequency:
                 enum:
@@ -159,19 +166,19 @@ spec:
                 - YEARLY
                 - NEVER
                 type: string
-                description: How often the used credits go back to 0, which is at 00:00 UTC; by itself at the start of each
-                  month. Removed, the live schedule stays.
+                description: Interval at which credit usage resets to 0, at 00:00 UTC. Defaults to the start of each month.
+                  Removing the field keeps the current schedule.
               startTimestamp:
                 maxLength: 16
                 pattern: ^(IMMEDIATELY|[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2})$
                 type: string
-                description: 'When the first interval begins: YYYY-MM-DD HH:MI in UTC, a time to come, or IMMEDIATELY. It
-                  is sent when it or frequency changes, and then the used credits may go back to 0.'
+                description: 'Start of the first interval: a future time as YYYY-MM-DD HH:MI in UTC, or IMMEDIATELY. It is
+                  applied only when this field or frequency changes, which may reset credit usage to 0.'
               endTimestamp:
                 maxLength: 16
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}$
                 type: string
-                description: 'When the warehouses are suspended, whatever they have used: YYYY-MM-DD HH:MI in UTC.'
+                description: Time at which the warehouses are suspended regardless of usage, as YYYY-MM-DD HH:MI in UTC.
               notifyUsers:
                 items:
                   maxLength: 255
@@ -180,11 +187,11 @@ spec:
                   type: string
                 maxItems: 100
                 type: array
-                description: 'Users that are told by e-mail, at an address that they have verified; at most 5 that are no
-                  administrators. For warehouses only: a monitor of the account tells administrators alone.'
+                description: Users to notify by email. Each needs a verified email address, and at most 5 may be non-administrators.
+                  Applies to warehouse monitors only. An account monitor notifies only administrators.
               notifyUserRefs:
                 items:
-                  description: Another resource of Freehold.
+                  description: Reference to another Freehold resource.
                   properties:
                     name:
                       description: Name of the resource.
@@ -195,26 +202,26 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
-                      description: Its namespace; by default that of the referring resource.
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
                   required:
                   - name
                   type: object
                 maxItems: 100
                 type: array
-                description: The Users to tell, in place of their names.
+                description: References to User resources. Alternative to notifyUsers.
               triggers:
                 items:
-                  description: What is done once a part of the quota is used.
+                  description: An action to take when a percentage of the credit quota has been used.
                   properties:
                     threshold:
-                      description: Percent of creditQuota; more than 100 is possible.
+                      description: Percentage of creditQuota at which the trigger fires. May exceed 100.
                       maximum: 1000000
                       minimum: 1
                       type: integer
                       format: int64
                     action:
-                      description: Send a notification; also suspend the warehouses once their statements are done; or at
-                        once.
+                      description: Action to take. NOTIFY sends a notification. SUSPEND also suspends the warehouses after
+                        running statements finish. SUSPEND_IMMEDIATE suspends them immediately.
                       enum:
                       - NOTIFY
                       - SUSPEND
@@ -227,8 +234,8 @@ spec:
                 maxItems: 7
                 minItems: 1
                 type: array
-                description: 'What is done at which part of creditQuota: at most 5 times NOTIFY, once SUSPEND and once SUSPEND_IMMEDIATE.
-                  Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Actions to take at percentages of creditQuota. At most 5 NOTIFY, 1 SUSPEND and 1 SUSPEND_IMMEDIATE
+                  triggers. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
             required:
             - name
             type: object
@@ -261,42 +268,42 @@ spec:
                 this one when it isn''t needed'
               fieldPath: .useRole
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -306,24 +313,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -331,29 +339,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

@@ -49,10 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A replica of another account''s database, which can only be read. It has what the primary had when it
-          was last
+        description: 'A read-only replica of a database in another account. It contains the primary''s data as of the last
+          refresh and
 
-          refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from a task.'
+          is empty before the first. To refresh it, set refresh or run ALTER DATABASE ... REFRESH from a task.'
         required:
         - spec
         properties:
@@ -63,12 +63,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: 'A replica of another account''s database, which can only be read. It has what the primary had when
-              it was last refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from
-              a task.'
+            description: A read-only replica of a database in another account. It contains the primary's data as of the last
+              refresh and is empty before the first. To refresh it, set refresh or run ALTER DATABASE ... REFRESH from a task.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -80,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -89,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -100,44 +100,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -147,24 +149,25 @@ spec:
                 maximum: 90
                 minimum: 0
                 type: integer
-                description: 'Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient
-                  objects.'
+                description: Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient
+                  objects.
                 format: int64
               maxDataExtensionTimeInDays:
                 maximum: 90
                 minimum: 0
                 type: integer
-                description: Days by which retention may be extended so that streams don't become stale.
+                description: Maximum number of days by which Snowflake can extend data retention to keep streams from becoming
+                  stale.
                 format: int64
               externalVolume:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Default external volume of Iceberg tables.
+                description: Default external volume for Iceberg tables.
               externalVolumeRef:
-                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. ExternalVolume
-                  to use as default, in place of its name.'
+                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. Reference
+                  to an ExternalVolume resource. Alternative to externalVolume.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -175,7 +178,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -184,32 +187,34 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Default catalog integration of Iceberg tables; the built-in one is SNOWFLAKE.
+                description: Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE.
               replaceInvalidCharacters:
                 type: boolean
-                description: Whether invalid UTF-8 in Iceberg tables of an external catalog is replaced instead of refused.
+                description: Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external
+                  catalog.
               defaultDDLCollation:
                 maxLength: 256
                 type: string
-                description: Collation of new columns. An empty text pins "no collation" against an inherited one.
+                description: Default collation for new columns. An empty string means no collation and overrides an inherited
+                  value.
               defaultNotebookComputePoolCPU:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Compute pool of CPU notebooks.
+                description: Default compute pool for CPU notebooks.
               defaultNotebookComputePoolGPU:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Compute pool of GPU notebooks.
+                description: Default compute pool for GPU notebooks.
               storageSerializationPolicy:
                 enum:
                 - COMPATIBLE
                 - OPTIMIZED
                 type: string
-                description: Encoding of Iceberg data files.
+                description: Storage serialization policy for Iceberg data files.
               logLevel:
                 enum:
                 - TRACE
@@ -220,7 +225,7 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which log messages are kept. Takes effect only with an event table.
+                description: Minimum severity of the log messages to capture. Requires an event table.
               logEventLevel:
                 enum:
                 - TRACE
@@ -231,13 +236,13 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which events are logged.
+                description: Minimum severity of the events to log.
               metricLevel:
                 enum:
                 - ALL
                 - NONE
                 type: string
-                description: Whether metrics are collected.
+                description: Controls whether metrics are collected.
               traceLevel:
                 enum:
                 - ALWAYS
@@ -245,17 +250,17 @@ spec:
                 - PROPAGATE
                 - 'OFF'
                 type: string
-                description: When spans are traced. Takes effect only with an event table.
+                description: Controls when trace spans are captured. Requires an event table.
               suspendTaskAfterNumFailures:
                 minimum: 0
                 type: integer
-                description: Consecutive failures after which a task is suspended; 0 turns that off.
+                description: Number of consecutive failures after which a task is suspended. 0 disables automatic suspension.
                 format: int64
               taskAutoRetryAttempts:
                 maximum: 30
                 minimum: 0
                 type: integer
-                description: How often a task graph is retried by itself.
+                description: Number of automatic retries of a failed task graph.
                 format: int64
               userTaskManagedInitialWarehouseSize:
                 enum:
@@ -277,28 +282,28 @@ spec:
                 - X2LARGE
                 - 2XLARGE
                 type: string
-                description: Compute size of a serverless task's first runs.
+                description: Compute size for the first runs of a serverless task.
               userTaskTimeoutMs:
                 maximum: 604800000
                 minimum: 0
                 type: integer
-                description: Milliseconds after which a task's run is stopped.
+                description: Timeout of a task run, in milliseconds.
                 format: int64
               userTaskMinimumTriggerIntervalInSeconds:
                 maximum: 604800
                 minimum: 10
                 type: integer
-                description: Seconds between the runs of a triggered task.
+                description: Minimum interval between runs of a triggered task, in seconds.
                 format: int64
               quotedIdentifiersIgnoreCase:
                 type: boolean
-                description: Whether users' quoted identifiers are folded to upper case. Freehold's own sessions never fold.
+                description: Treats double-quoted identifiers as uppercase. Freehold's own sessions always preserve case.
               enableConsoleOutput:
                 type: boolean
-                description: Whether procedures may write to the console.
+                description: Allows procedures to write to the console.
               name:
-                description: 'The database''s name as it is stored: case kept, never folded. The primary''s own name keeps
-                  views in it whole. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Use the name of the primary so that views
+                  with qualified references keep working. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -309,25 +314,25 @@ spec:
                     one when it isn''t needed'
               transient:
                 type: boolean
-                description: 'Without Fail-safe, and with at most one day of Time Travel. A change needs the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: 'Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel. A change
+                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
               asReplicaOf:
-                description: 'The primary database, as ORGANIZATION.ACCOUNT.DATABASE with parts quoted where they must be.
-                  Its account must allow this one: ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Some changes need the
-                  annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Quote the parts as in SQL. The primary''s
+                  account must allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Some changes need
+                  the annotation freehold.dev/force-new: the object is dropped and created again.'
                 maxLength: 1024
                 minLength: 1
                 type: string
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the database.
               refresh:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: 'Any text, such as a date: the replica is refreshed when it is first set, and whenever it changes.
-                  A statement may run for 60 seconds; leave what takes longer to a task.'
+                description: Arbitrary string, such as a date. Setting or changing it refreshes the replica. The statement
+                  can run for 60 seconds, so use a task for longer refreshes.
             required:
             - name
             - asReplicaOf
@@ -347,42 +352,42 @@ spec:
               message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'
               fieldPath: .externalVolumeRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -392,24 +397,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -417,29 +423,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

@@ -49,7 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A database that another account offers by a share: it can only be read, and keeps all but its comment.'
+        description: 'A read-only database created from another account''s share or listing. Only its comment can be changed
+          after
+
+          creation.'
         required:
         - spec
         properties:
@@ -60,10 +63,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: 'A database that another account offers by a share: it can only be read, and keeps all but its comment.'
+            description: A read-only database created from another account's share or listing. Only its comment can be changed
+              after creation.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -75,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -84,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -95,44 +100,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -141,22 +148,22 @@ spec:
               dataRetentionTimeInDays:
                 type: integer
                 description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  here.'
+                  on a shared database.'
                 format: int64
               maxDataExtensionTimeInDays:
                 type: integer
                 description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  here.'
+                  on a shared database.'
                 format: int64
               externalVolume:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Default external volume of Iceberg tables.
+                description: Default external volume for Iceberg tables.
               externalVolumeRef:
-                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. ExternalVolume
-                  to use as default, in place of its name.'
+                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. Reference
+                  to an ExternalVolume resource. Alternative to externalVolume.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -167,7 +174,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -176,32 +183,34 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Default catalog integration of Iceberg tables; the built-in one is SNOWFLAKE.
+                description: Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE.
               replaceInvalidCharacters:
                 type: boolean
-                description: Whether invalid UTF-8 in Iceberg tables of an external catalog is replaced instead of refused.
+                description: Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external
+                  catalog.
               defaultDDLCollation:
                 maxLength: 256
                 type: string
-                description: Collation of new columns. An empty text pins "no collation" against an inherited one.
+                description: Default collation for new columns. An empty string means no collation and overrides an inherited
+                  value.
               defaultNotebookComputePoolCPU:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Compute pool of CPU notebooks.
+                description: Default compute pool for CPU notebooks.
               defaultNotebookComputePoolGPU:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Compute pool of GPU notebooks.
+                description: Default compute pool for GPU notebooks.
               storageSerializationPolicy:
                 enum:
                 - COMPATIBLE
                 - OPTIMIZED
                 type: string
-                description: Encoding of Iceberg data files.
+                description: Storage serialization policy for Iceberg data files.
               logLevel:
                 enum:
                 - TRACE
@@ -212,7 +221,7 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which log messages are kept. Takes effect only with an event table.
+                description: Minimum severity of the log messages to capture. Requires an event table.
               logEventLevel:
                 enum:
                 - TRACE
@@ -223,14 +232,14 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which events are logged.
+                description: Minimum severity of the events to log.
               metricLevel:
                 enum:
                 - ALL
                 - NONE
                 type: string
                 description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  here.'
+                  on a shared database.'
               traceLevel:
                 enum:
                 - ALWAYS
@@ -238,17 +247,17 @@ spec:
                 - PROPAGATE
                 - 'OFF'
                 type: string
-                description: When spans are traced. Takes effect only with an event table.
+                description: Controls when trace spans are captured. Requires an event table.
               suspendTaskAfterNumFailures:
                 minimum: 0
                 type: integer
-                description: Consecutive failures after which a task is suspended; 0 turns that off.
+                description: Number of consecutive failures after which a task is suspended. 0 disables automatic suspension.
                 format: int64
               taskAutoRetryAttempts:
                 maximum: 30
                 minimum: 0
                 type: integer
-                description: How often a task graph is retried by itself.
+                description: Number of automatic retries of a failed task graph.
                 format: int64
               userTaskManagedInitialWarehouseSize:
                 enum:
@@ -270,27 +279,27 @@ spec:
                 - X2LARGE
                 - 2XLARGE
                 type: string
-                description: Compute size of a serverless task's first runs.
+                description: Compute size for the first runs of a serverless task.
               userTaskTimeoutMs:
                 maximum: 604800000
                 minimum: 0
                 type: integer
-                description: Milliseconds after which a task's run is stopped.
+                description: Timeout of a task run, in milliseconds.
                 format: int64
               userTaskMinimumTriggerIntervalInSeconds:
                 maximum: 604800
                 minimum: 10
                 type: integer
-                description: Seconds between the runs of a triggered task.
+                description: Minimum interval between runs of a triggered task, in seconds.
                 format: int64
               quotedIdentifiersIgnoreCase:
                 type: boolean
-                description: Whether users' quoted identifiers are folded to upper case. Freehold's own sessions never fold.
+                description: Treats double-quoted identifiers as uppercase. Freehold's own sessions always preserve case.
               enableConsoleOutput:
                 type: boolean
-                description: Whether procedures may write to the console.
+                description: Allows procedures to write to the console.
               name:
-                description: 'The database''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -303,14 +312,15 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: The share, as ORGANIZATION.ACCOUNT.SHARE; the older form LOCATOR.SHARE is understood. A share
-                  makes one database in an account.
+                description: Source share, as ORGANIZATION.ACCOUNT.SHARE or in the legacy form LOCATOR.SHARE. An account can
+                  create only one database from each share.
               fromListing:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Global name of a listing, such as GZTSZ290BVA2; no parameter or comment goes with it. Snowflake
-                  doesn't tell it afterwards, so that a database which is adopted may be from any share. Can't be changed.
+                description: Global name of the source listing, such as GZTSZ290BVA2. Cannot be combined with parameters or
+                  a comment. Snowflake does not report the listing, so an adopted database may come from any share. Can't
+                  be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'fromListing can''t be changed: it is part of what the object is; make another resource, and delete
@@ -318,11 +328,11 @@ spec:
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the database.
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tag
-                  values by tag name.'
+                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
+                  on the database, as a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -355,42 +365,42 @@ spec:
               message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
               fieldPath: .tags
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -400,24 +410,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -425,29 +436,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

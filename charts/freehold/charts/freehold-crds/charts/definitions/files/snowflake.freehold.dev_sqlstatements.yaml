@@ -49,8 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: SQL that is run once, with a way to undo it and to see whether its effect is there; for what no kind
-          makes.
+        description: 'Runs SQL once, with optional statements to verify and undo its effect. Use it for objects that no other
+          kind
+
+          manages.'
         required:
         - spec
         properties:
@@ -61,11 +63,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: SQL that is run once, with a way to undo it and to see whether its effect is there; for what no kind
-              makes.
+            description: Runs SQL once, with optional statements to verify and undo its effect. Use it for objects that no
+              other kind manages.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -77,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -86,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -97,52 +100,54 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               execute:
-                description: The statements, run in their order, each once. Another text is refused once they have run, unless
-                  the annotation freehold.dev/force-new orders to run `revert` and then that.
+                description: Statements to run, in order and once each. After they have run, changes are rejected unless the
+                  freehold.dev/force-new annotation confirms them. Freehold then runs `revert` followed by the new statements.
                 maxLength: 100000
                 minLength: 1
                 type: string
@@ -150,25 +155,25 @@ spec:
                 maxLength: 100000
                 minLength: 1
                 type: string
-                description: 'Statements that undo it: run when the resource is deleted, or before another text. Without them
-                  nothing is undone. They may change at any time.'
+                description: Statements that undo `execute`. They run when the resource is deleted and before a changed `execute`.
+                  If unset, nothing is undone. Can be changed at any time.
               observe:
                 maxLength: 100000
                 minLength: 1
                 type: string
-                description: One statement that only reads, and has rows while the effect is there. It decides whether anything
-                  is run.
+                description: A single read-only statement that returns rows while the effect of `execute` is present. Its
+                  result determines whether any statements run.
               observeExpect:
                 items:
-                  description: What a column holds.
+                  description: Expected value of a result column.
                   properties:
                     column:
-                      description: Name of the column, in whatever case.
+                      description: Name of the column. Case-insensitive.
                       maxLength: 255
                       minLength: 1
                       type: string
                     value:
-                      description: Its value as text, in whatever case. Empty stands for NULL, too.
+                      description: Expected value as a string. Case-insensitive. An empty string also matches NULL.
                       maxLength: 4096
                       type: string
                   required:
@@ -177,21 +182,22 @@ spec:
                   type: object
                 maxItems: 100
                 type: array
-                description: What one of these rows must hold, all of it; by default any row will do.
+                description: Column values that must all match in at least one row of `observe`. By default, any row matches.
               update:
                 maxLength: 100000
                 minLength: 1
                 type: string
-                description: Statements that are run when `observe` has rows, but none of them holds what is expected. Without
-                  them that is only told.
+                description: Statements to run when `observe` returns rows but none matches observeExpect. If unset, the mismatch
+                  is only reported.
               idempotent:
-                description: Whether the statements may be run twice. Only then are they when it isn't known whether they
-                  have run, and when their effect has disappeared without vanishedPolicy saying so.
+                description: Declares that the statements are safe to run more than once. Freehold then reruns them if their
+                  outcome is unknown, and reruns them if their effect disappears even when missingPolicy does not ask for
+                  it.
                 type: boolean
                 default: false
               dangerousAllowDestructive:
-                description: 'Needed for statements in `execute` and `update` that may lose something: DROP, TRUNCATE, DELETE,
-                  REMOVE, CREATE OR REPLACE, INSERT OVERWRITE, EXECUTE IMMEDIATE.'
+                description: 'Allows destructive statements in `execute` and `update`: DROP, TRUNCATE, DELETE, REMOVE, CREATE
+                  OR REPLACE, INSERT OVERWRITE and EXECUTE IMMEDIATE.'
                 type: boolean
                 default: false
               context:
@@ -202,26 +208,26 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Database of the session.
+                    description: Current database of the session.
                   schema:
                     maxLength: 255
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Schema of the session, in that database.
+                    description: Current schema of the session. Requires database.
                   warehouse:
                     maxLength: 255
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Warehouse of the session; by default the ProviderConfig's.
+                    description: Warehouse of the session. Defaults to the warehouse of the ProviderConfig.
                 type: object
               timeoutSeconds:
                 maximum: 540
                 minimum: 1
                 type: integer
-                description: Time limit of each statement; by default the installation's, 60. What takes longer is a task's
-                  work.
+                description: Timeout of each statement, in seconds. Defaults to the installation's statement timeout, which
+                  is 60 by default. Use a Task for long-running work.
                 format: int64
               secretParameters:
                 items:
@@ -233,7 +239,7 @@ spec:
                       minLength: 1
                       type: string
                     key:
-                      description: Key in it.
+                      description: Key in the Secret.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -243,7 +249,7 @@ spec:
                   type: object
                 type: array
                 description: 'Not supported: Snowflake tells the values of bind variables to all who log in as the same user
-                  (BIND_VALUES): leave it out, and send what holds a secret by hand. Values from Secrets for the statements.'
+                  (BIND_VALUES): leave it out, and send what holds a secret by hand. Values from Secrets to bind in the statements.'
             required:
             - execute
             type: object
@@ -269,42 +275,42 @@ spec:
                 leave it out, and send what holds a secret by hand'
               fieldPath: .secretParameters
           status:
-            description: What has been run. The statements themselves, and what they answer, are told nowhere.
+            description: Execution state. The statements and their results are never reported.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -314,28 +320,29 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               account:
                 type: string
-                description: The account that they run in, as ORGANIZATION.ACCOUNT.
+                description: Account in which the statements run, as ORGANIZATION.ACCOUNT.
               executeHash:
                 type: string
-                description: Hash of the text that has run.
+                description: Hash of the `execute` value that was run.
               statementsRun:
                 type: string
-                description: How many of its statements have run, as in `2 of 3`.
+                description: Number of statements that have run, such as `2 of 3`.
               observeResult:
-                description: What `observe` showed last.
+                description: Most recent result of `observe`.
                 properties:
                   rowCount:
-                    description: Rows; at most 10000 are counted.
+                    description: Number of rows returned, counted up to 10000.
                     type: integer
                     format: int64
                   matched:
-                    description: Whether the effect is there.
+                    description: True if the effect of `execute` is present.
                     type: boolean
                 required:
                 - rowCount
@@ -345,7 +352,7 @@ spec:
                 items:
                   type: string
                 type: array
-                description: What would be run if the controllers didn't run in mode ReadOnly.
+                description: Actions that would be taken if the controllers were not in ReadOnly mode.
             type: object
             default:
               observedGeneration: -1

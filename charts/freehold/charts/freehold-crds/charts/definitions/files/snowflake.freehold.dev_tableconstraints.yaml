@@ -49,10 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another
-          way to the
+        description: 'A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare
+          the same
 
-          same: use one of the two.'
+          constraint in a Table resource.'
         required:
         - spec
         properties:
@@ -63,11 +63,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: 'A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another
-              way to the same: use one of the two.'
+            description: A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare
+              the same constraint in a Table resource.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -79,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -88,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -99,51 +100,53 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: Its name as it is stored; the table has one name space for all of them. Can't be changed.
+                description: Name of the constraint in Snowflake. Case-sensitive and unique within the table. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -153,7 +156,7 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               type:
-                description: What it is. Can't be changed.
+                description: Type of the constraint. Can't be changed.
                 enum:
                 - PRIMARY KEY
                 - UNIQUE
@@ -167,13 +170,14 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: 'The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME. Can''t be changed.'
+                description: Fully qualified name of the table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. Can't
+                  be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'tableName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               tableRef:
-                description: The Table, in place of its name. Can't be changed.
+                description: Reference to a Table resource. Alternative to tableName. Can't be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -184,7 +188,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -193,8 +197,8 @@ spec:
                   message: 'tableRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               columns:
-                description: 'Its columns in their order. Those of a primary key become NOT NULL, and stay so. Some changes
-                  need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Columns of the key, in order. Primary key columns become NOT NULL and stay so after the key
+                  is dropped. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 items:
                   maxLength: 255
                   minLength: 1
@@ -204,16 +208,17 @@ spec:
                 minItems: 1
                 type: array
               foreignKeyProperties:
-                description: 'What a FOREIGN KEY refers to. Some changes need the annotation freehold.dev/force-new: the object
-                  is dropped and created again.'
+                description: 'Table and columns that a FOREIGN KEY references. Some changes need the annotation freehold.dev/force-new:
+                  the object is dropped and created again.'
                 properties:
                   referencesTableName:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME.'
+                    description: Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Quote the parts as
+                      in SQL.
                   referencesTableRef:
-                    description: The Table, in place of its name.
+                    description: Reference to a Table resource. Alternative to referencesTableName.
                     properties:
                       name:
                         description: Name of the resource.
@@ -224,12 +229,12 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
                   referencesColumns:
-                    description: The columns of a primary or unique key there, in its order.
+                    description: Columns of a primary or unique key in the referenced table, in that key's order.
                     items:
                       maxLength: 255
                       minLength: 1
@@ -244,8 +249,8 @@ spec:
                     - PARTIAL
                     - SIMPLE
                     type: string
-                    description: 'What rows with NULL match, for other tools: Snowflake doesn''t enforce it, and doesn''t
-                      show it.'
+                    description: 'Matching rule for rows with NULL values. For use by other tools: Snowflake neither enforces
+                      nor reports it.'
                   onUpdate:
                     enum:
                     - CASCADE
@@ -254,7 +259,7 @@ spec:
                     - RESTRICT
                     - NO ACTION
                     type: string
-                    description: What becomes of rows whose key there changes. By default NO ACTION.
+                    description: Action when the referenced key is updated. Defaults to NO ACTION.
                   onDelete:
                     enum:
                     - CASCADE
@@ -263,7 +268,7 @@ spec:
                     - RESTRICT
                     - NO ACTION
                     type: string
-                    description: What becomes of rows whose key there is deleted. By default NO ACTION.
+                    description: Action when the referenced key is deleted. Defaults to NO ACTION.
                 required:
                 - referencesColumns
                 type: object
@@ -271,34 +276,36 @@ spec:
                 - message: set exactly one of referencesTableName and referencesTableRef
                   rule: '(has(self.referencesTableName) ? 1 : 0) + (has(self.referencesTableRef) ? 1 : 0) == 1'
               properties:
-                description: What else is said of it.
+                description: Extended properties of the constraint.
                 properties:
                   enforced:
                     type: boolean
-                    description: Whether rows must fulfil it. Only false can be had.
+                    description: Enforces the constraint. Only false is supported.
                   deferrable:
                     type: boolean
-                    description: Whether it could be checked at the end of a transaction. Only foreign keys show it.
+                    description: Allows the check to be deferred to the end of the transaction. Snowflake reports it only
+                      for foreign keys.
                   initially:
                     enum:
                     - DEFERRED
                     - IMMEDIATE
                     type: string
-                    description: When it would be checked.
+                    description: Default timing of the check for a deferrable constraint.
                   enable:
                     type: boolean
-                    description: Whether it is enabled, for other tools. Only false can be had.
+                    description: Marks the constraint as enabled, for use by other tools. Only false is supported.
                   validate:
                     type: boolean
-                    description: Whether rows that are there are checked. Only false can be had.
+                    description: Validates existing rows. Only false is supported.
                   rely:
                     type: boolean
-                    description: Whether the optimizer may rely on it. Wrong data then give wrong results.
+                    description: Allows the optimizer to rely on the constraint. Data that violates it then causes incorrect
+                      query results.
                 type: object
               comment:
                 maxLength: 10000
                 type: string
-                description: 'A note for people, given when it is made. Some changes need the annotation freehold.dev/force-new:
+                description: 'Comment on the constraint. Can only be set at creation. Some changes need the annotation freehold.dev/force-new:
                   the object is dropped and created again.'
             required:
             - name
@@ -327,42 +334,42 @@ spec:
                 delete this one when it isn''t needed'
               fieldPath: .tableRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -372,24 +379,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -397,29 +405,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

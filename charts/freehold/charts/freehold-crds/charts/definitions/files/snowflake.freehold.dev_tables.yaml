@@ -55,7 +55,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A table, which is only ever added to: columns and data go when the manifest says so by name.'
+        description: A Snowflake table. A column is dropped only if it is listed in droppedColumns.
         required:
         - spec
         properties:
@@ -66,10 +66,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: 'A table, which is only ever added to: columns and data go when the manifest says so by name.'
+            description: A Snowflake table. A column is dropped only if it is listed in droppedColumns.
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -81,7 +81,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -90,8 +91,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -101,44 +102,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -149,13 +152,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -166,7 +171,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -179,13 +184,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -196,7 +202,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -205,7 +211,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -216,40 +222,40 @@ spec:
                     one when it isn''t needed'
               transient:
                 type: boolean
-                description: 'Without Fail-safe, and with at most one day of Time Travel. A change needs the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: 'Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. A change
+                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
               columns:
-                description: The columns, in the order of their creation; further ones come last. They are added, widened,
-                  renamed by previousName and noted on, but a column is dropped only when droppedColumns lists it as well.
+                description: Columns in creation order. New columns are added at the end. Columns can be added, widened, commented
+                  and renamed with previousName. A removed column is dropped only if it is also listed in droppedColumns.
                 items:
-                  description: A column.
+                  description: A table column.
                   properties:
                     name:
-                      description: 'The column''s name as it is stored: case kept, never folded.'
+                      description: Name of the column in Snowflake. Case-sensitive.
                       maxLength: 255
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
                     type:
-                      description: 'Its data type, in any spelling that Snowflake takes. It can be widened: a longer text,
-                        more digits.'
+                      description: Data type, in any spelling that Snowflake accepts. It can be widened later to a greater
+                        length or precision.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     nullable:
                       type: boolean
-                      description: Whether it takes NULL, which it does by itself unless it belongs to the primary key.
+                      description: Allows NULL values. Defaults to true, except for primary key columns.
                     default:
                       maxLength: 65536
                       type: string
-                      description: 'Value of new rows that give none: an expression. It belongs to the creation of the column.'
+                      description: Default expression for new rows. Can only be set when the column is created.
                     sequence:
                       maxLength: 1024
                       type: string
-                      description: Sequence that gives new rows their value, by its fully-qualified name; another sequence
-                        may take its place.
+                      description: Fully qualified name of a sequence that provides the default value. It can be changed to
+                        another sequence.
                     sequenceRef:
-                      description: The Sequence, in place of its name.
+                      description: Reference to a Sequence resource. Alternative to sequence.
                       properties:
                         name:
                           description: Name of the resource.
@@ -260,28 +266,28 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                          description: Its namespace; by default that of the referring resource.
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
                       required:
                       - name
                       type: object
                     identity:
-                      description: 'Count new rows. Only for whole numbers. A change needs the annotation freehold.dev/force-new:
-                        the object is dropped and created again.'
+                      description: 'Makes the column auto-incrementing. Requires an integer type. A change needs the annotation
+                        freehold.dev/force-new: the object is dropped and created again.'
                       properties:
                         start:
-                          description: First number.
+                          description: First value.
                           type: integer
                           format: int64
                           default: 1
                         increment:
-                          description: Step to the next one; may be negative.
+                          description: Step between values. May be negative.
                           type: integer
                           format: int64
                           default: 1
                         order:
                           type: boolean
-                          description: Whether numbers grow in the order of insertion. By default as the account's NOORDER_SEQUENCE_AS_DEFAULT
-                            says.
+                          description: Generates values in insertion order. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT
+                            parameter.
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .increment
@@ -290,28 +296,29 @@ spec:
                     expression:
                       maxLength: 65536
                       type: string
-                      description: 'Makes it a virtual column: what it is computed by. A change needs the annotation freehold.dev/force-new:
-                        the object is dropped and created again.'
+                      description: 'Expression that computes the value, which makes this a virtual column. A change needs
+                        the annotation freehold.dev/force-new: the object is dropped and created again.'
                     collate:
                       maxLength: 256
                       type: string
-                      description: 'Collation of a text, such as en-ci. By default that of the table, schema, database or
-                        account. A change needs the annotation freehold.dev/force-new: the object is dropped and created again.'
+                      description: 'Collation of a string column, such as en-ci. By default, it is inherited from the table,
+                        schema, database or account. A change needs the annotation freehold.dev/force-new: the object is dropped
+                        and created again.'
                     comment:
                       maxLength: 1000000
                       type: string
-                      description: A note for people.
+                      description: Comment on the column.
                     maskingPolicy:
-                      description: The masking policy that hides its values.
+                      description: Masking policy on the column.
                       properties:
                         policy:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                          description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted
-                            where they must be.'
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in
+                            SQL.
                         policyRef:
-                          description: The MaskingPolicy, in place of its name.
+                          description: Reference to a MaskingPolicy resource. Alternative to policy.
                           properties:
                             name:
                               description: Name of the resource.
@@ -322,7 +329,7 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                              description: Its namespace; by default that of the referring resource.
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
                           required:
                           - name
                           type: object
@@ -335,17 +342,18 @@ spec:
                           maxItems: 100
                           minItems: 1
                           type: array
-                          description: Columns that it is given, the masked one first. By default the masked one alone.
+                          description: Columns passed to the policy. The first must be the masked column. Defaults to the
+                            masked column only.
                       type: object
                       x-kubernetes-validations:
                       - message: set exactly one of policy and policyRef
                         rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
                     projectionPolicy:
-                      description: The projection policy that says who may select it.
+                      description: Projection policy that controls who can select the column.
                       properties:
                         policy:
-                          description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted
-                            where they must be.'
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in
+                            SQL.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -355,7 +363,7 @@ spec:
                     tags:
                       type: object
                       description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner.
-                        Tag values by tag name.'
+                        Tags on the column, as a map from tag name to value.'
                       additionalProperties:
                         type: string
                     previousName:
@@ -363,7 +371,8 @@ spec:
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
-                      description: 'Name that it had before: a column of that name is renamed, with its data. Harmless afterwards.'
+                      description: Former name of the column. A column with this name is renamed and keeps its data. The field
+                        has no effect after the rename.
                   required:
                   - name
                   - type
@@ -386,16 +395,17 @@ spec:
                 x-kubernetes-list-type: map
               constraints:
                 items:
-                  description: A constraint. Snowflake enforces NOT NULL and CHECK; keys tell people and the optimizer.
+                  description: A table constraint. Snowflake enforces NOT NULL and CHECK. Keys are informational for users
+                    and the optimizer.
                   properties:
                     name:
-                      description: Its name as it is stored.
+                      description: Name of the constraint in Snowflake. Case-sensitive.
                       maxLength: 255
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
                     type:
-                      description: What it is.
+                      description: Type of the constraint.
                       enum:
                       - PrimaryKey
                       - Unique
@@ -411,17 +421,18 @@ spec:
                       maxItems: 100
                       minItems: 1
                       type: array
-                      description: Columns of a key, in its order.
+                      description: Columns of the key, in order.
                     foreignKey:
-                      description: What a foreign key refers to.
+                      description: Table and columns that a ForeignKey constraint references.
                       properties:
                         table:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                          description: 'The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME.'
+                          description: Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Quote the parts
+                            as in SQL.
                         tableRef:
-                          description: The Table, in place of its name.
+                          description: Reference to a Table resource. Alternative to table.
                           properties:
                             name:
                               description: Name of the resource.
@@ -432,12 +443,12 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                              description: Its namespace; by default that of the referring resource.
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
                           required:
                           - name
                           type: object
                         columns:
-                          description: Its columns, in the order of those that refer to them.
+                          description: Referenced columns, in the same order as the foreign key's columns.
                           items:
                             maxLength: 255
                             minLength: 1
@@ -455,7 +466,7 @@ spec:
                     check:
                       maxLength: 65536
                       type: string
-                      description: Condition that every row fulfils.
+                      description: Condition that every row must satisfy.
                   required:
                   - name
                   - type
@@ -476,7 +487,7 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: 'Keys and conditions, which are made with the table. A change needs the annotation freehold.dev/force-new:
+                description: 'Key and check constraints, which are created with the table. A change needs the annotation freehold.dev/force-new:
                   the object is dropped and created again.'
                 x-kubernetes-list-map-keys:
                 - name
@@ -489,41 +500,43 @@ spec:
                 maxItems: 50
                 minItems: 1
                 type: array
-                description: 'The clustering key: columns or expressions.'
+                description: Columns or expressions of the clustering key.
               enableSchemaEvolution:
                 type: boolean
-                description: Whether loads may add columns and take NOT NULL away. Columns that they added are left alone.
+                description: Allows data loads to add columns and drop NOT NULL constraints. Columns added by loads are not
+                  managed.
               dataRetentionTimeInDays:
                 maximum: 90
                 minimum: 0
                 type: integer
-                description: 'Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient
-                  tables.'
+                description: Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient
+                  tables.
                 format: int64
               maxDataExtensionTimeInDays:
                 maximum: 90
                 minimum: 0
                 type: integer
-                description: Days by which retention may be extended so that streams don't become stale.
+                description: Maximum number of days by which Snowflake can extend data retention to keep streams from becoming
+                  stale.
                 format: int64
               changeTracking:
                 type: boolean
-                description: Whether changes are kept for streams, which turn it on by themselves.
+                description: Enables change tracking. Creating a stream on the table enables it automatically.
               defaultDDLCollation:
                 maxLength: 256
                 type: string
-                description: Collation of columns to come. An empty text pins "no collation" against an inherited one.
+                description: Default collation for new columns. An empty string means no collation and overrides an inherited
+                  value.
               rowAccessPolicy:
-                description: The row access policy that says who sees which rows.
+                description: Row access policy that controls who can see which rows.
                 properties:
                   policy:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                   policyRef:
-                    description: The RowAccessPolicy, in place of its name.
+                    description: Reference to a RowAccessPolicy resource. Alternative to policy.
                     properties:
                       name:
                         description: Name of the resource.
@@ -534,12 +547,12 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
                   columns:
-                    description: Columns that it is given, in the order of its arguments.
+                    description: Columns passed to the policy, in argument order.
                     items:
                       maxLength: 255
                       minLength: 1
@@ -555,11 +568,10 @@ spec:
                 - message: set exactly one of policy and policyRef
                   rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
               aggregationPolicy:
-                description: The aggregation policy that says how rows must be grouped.
+                description: Aggregation policy that controls how queries must group rows.
                 properties:
                   policy:
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -572,16 +584,15 @@ spec:
                     maxItems: 100
                     minItems: 1
                     type: array
-                    description: Columns that tell one entity from another.
+                    description: Columns that uniquely identify an entity.
                 required:
                 - policy
                 type: object
               joinPolicy:
-                description: The join policy that says when the table must be joined.
+                description: Join policy that controls when queries must join the table.
                 properties:
                   policy:
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -589,16 +600,15 @@ spec:
                 - policy
                 type: object
               storageLifecyclePolicy:
-                description: The storage lifecycle policy that archives or expires rows.
+                description: Storage lifecycle policy that archives or expires rows.
                 properties:
                   policy:
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   columns:
-                    description: Columns that it is given, in the order of its arguments.
+                    description: Columns passed to the policy, in argument order.
                     items:
                       maxLength: 255
                       minLength: 1
@@ -618,20 +628,20 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Searches to speed up, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column. Empty means
-                  the whole table.
+                description: Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as
+                  EQUALITY(ID). An empty list optimizes the whole table.
               copyGrants:
                 type: boolean
-                description: 'Not supported: a table is never replaced, so that its grants stay: leave it out. Keep privileges
+                description: 'Not supported: a table is never replaced, so that its grants stay: leave it out. Keeps grants
                   when the table is replaced.'
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the table.
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tag
-                  values by tag name.'
+                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
+                  on the table, as a map from tag name to value.'
                 additionalProperties:
                   type: string
               droppedColumns:
@@ -643,7 +653,7 @@ spec:
                 maxItems: 2000
                 minItems: 1
                 type: array
-                description: Columns that may be dropped, with all data in them, once columns doesn't list them any more.
+                description: Columns that can be dropped, with all their data, once they are no longer listed in columns.
                 x-kubernetes-list-type: set
             required:
             - name
@@ -688,42 +698,42 @@ spec:
               message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
               fieldPath: .tags
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -733,24 +743,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -758,29 +769,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

@@ -53,7 +53,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A statement that Snowflake runs by a schedule, after other tasks, or when a stream has data.
+        description: 'A Snowflake task: a statement that runs on a schedule, after other tasks, or when a stream has data.'
         required:
         - spec
         properties:
@@ -64,10 +64,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A statement that Snowflake runs by a schedule, after other tasks, or when a stream has data.
+            description: 'A Snowflake task: a statement that runs on a schedule, after other tasks, or when a stream has data.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -79,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -88,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -99,44 +100,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -147,13 +150,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -164,7 +169,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -177,13 +182,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -194,7 +200,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -203,7 +209,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -217,9 +223,9 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Warehouse that runs it. Without one, Snowflake's own compute does (serverless).
+                description: Warehouse that runs the task. If unset, the task is serverless.
               warehouseRef:
-                description: The Warehouse, in place of its name.
+                description: Reference to a Warehouse resource. Alternative to warehouseName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -230,7 +236,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -254,30 +260,31 @@ spec:
                 - X2LARGE
                 - 2XLARGE
                 type: string
-                description: Compute of the first runs of a serverless task; afterwards Snowflake chooses.
+                description: Compute size for the first runs of a serverless task. Snowflake chooses the size for later runs.
               schedule:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: 'When it runs: an interval such as 10 MINUTES, or USING CRON 0 9 * * MON Europe/Berlin.'
+                description: 'Schedule of the task: an interval such as 10 MINUTES, or a cron expression such as USING CRON
+                  0 9 * * MON Europe/Berlin.'
               config:
                 maxLength: 100000
                 minLength: 1
                 type: string
-                description: A JSON object that the tasks of the graph can read. Of a root only.
+                description: JSON object that all tasks in the graph can read. Root tasks only.
               allowOverlappingExecution:
                 type: boolean
-                description: 'The older form of overlapPolicy: true is ALLOW_CHILD_OVERLAP. Of a root only.'
+                description: Legacy form of overlapPolicy. true is equivalent to ALLOW_CHILD_OVERLAP. Root tasks only.
               overlapPolicy:
                 enum:
                 - NO_OVERLAP
                 - ALLOW_CHILD_OVERLAP
                 - ALLOW_ALL_OVERLAP
                 type: string
-                description: Whether runs of the graph may overlap. Of a root only.
+                description: Controls whether runs of the task graph can overlap. Root tasks only.
               sessionParameters:
                 type: object
-                description: Parameters of the session that it runs in, by name in upper case.
+                description: Session parameters for runs of the task, by uppercase name.
                 maxProperties: 52
                 additionalProperties:
                   type: string
@@ -285,22 +292,23 @@ spec:
                 maximum: 604800000
                 minimum: 0
                 type: integer
-                description: Milliseconds after which a run is stopped; 0 means never.
+                description: Timeout of a run, in milliseconds. 0 means no timeout.
                 format: int64
               suspendTaskAfterNumFailures:
                 minimum: 0
                 type: integer
-                description: Failed runs in a row after which Snowflake suspends it; 0 turns that off. Takes effect on a root.
+                description: Number of consecutive failed runs after which Snowflake suspends the task. 0 disables automatic
+                  suspension. Effective only on a root task.
                 format: int64
               errorIntegrationName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration that is told of failures.
+                description: Notification integration that receives error notifications.
               errorIntegrationRef:
                 description: 'Not supported: this release has no kind QueueNotificationIntegration; use errorIntegrationName
-                  with a name. The notification integration, in place of its name.'
+                  with a name. Reference to a notification integration resource. Alternative to errorIntegrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -311,7 +319,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -320,10 +328,10 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration that is told of successes.
+                description: Notification integration that receives success notifications.
               successIntegrationRef:
                 description: 'Not supported: this release has no kind QueueNotificationIntegration; use successIntegrationName
-                  with a name. The notification integration, in place of its name.'
+                  with a name. Reference to a notification integration resource. Alternative to successIntegrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -334,7 +342,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -348,7 +356,7 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which log messages are kept.
+                description: Minimum severity of the log messages to capture.
               logEventLevel:
                 enum:
                 - TRACE
@@ -359,7 +367,7 @@ spec:
                 - FATAL
                 - 'OFF'
                 type: string
-                description: Severity from which events are logged.
+                description: Minimum severity of the events to log.
               traceLevel:
                 enum:
                 - ALWAYS
@@ -367,19 +375,20 @@ spec:
                 - PROPAGATE
                 - 'OFF'
                 type: string
-                description: When spans are traced.
+                description: Controls when trace spans are captured.
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the task.
               finalizeName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The root task after whose graph it runs, whatever came of that.
+                description: Makes this task the finalizer of the named root task. It runs after that graph finishes, regardless
+                  of the result.
               finalizeRef:
-                description: The root Task, in place of its name. It lies in the same schema.
+                description: Reference to the root Task resource, which must be in the same schema. Alternative to finalizeName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -390,7 +399,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -398,19 +407,19 @@ spec:
                 maximum: 30
                 minimum: 0
                 type: integer
-                description: How often a graph that failed is tried again by itself. Of a root only.
+                description: Number of automatic retries of a failed task graph. Root tasks only.
                 format: int64
               userTaskMinimumTriggerIntervalInSeconds:
                 maximum: 604800
                 minimum: 10
                 type: integer
-                description: Seconds between runs of a task that a stream triggers.
+                description: Minimum interval between runs of a stream-triggered task, in seconds.
                 format: int64
               targetCompletionInterval:
                 maxLength: 64
                 minLength: 1
                 type: string
-                description: Within which a serverless task should be done, such as 10 MINUTES.
+                description: Target time for a serverless task to complete, such as 10 MINUTES.
               serverlessTaskMinStatementSize:
                 enum:
                 - XSMALL
@@ -431,7 +440,7 @@ spec:
                 - X2LARGE
                 - 2XLARGE
                 type: string
-                description: Least compute of a serverless task.
+                description: Minimum compute size of a serverless task.
               serverlessTaskMaxStatementSize:
                 enum:
                 - XSMALL
@@ -452,13 +461,13 @@ spec:
                 - X2LARGE
                 - 2XLARGE
                 type: string
-                description: Most compute of a serverless task.
+                description: Maximum compute size of a serverless task.
               after:
                 items:
-                  description: A task that another one runs after.
+                  description: A predecessor of a task.
                   properties:
                     ref:
-                      description: The Task, in place of its name.
+                      description: Reference to a Task resource. Alternative to name.
                       properties:
                         name:
                           description: Name of the resource.
@@ -469,7 +478,7 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                          description: Its namespace; by default that of the referring resource.
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
                       required:
                       - name
                       type: object
@@ -478,7 +487,7 @@ spec:
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
-                      description: Its stored name. It lies in the same schema.
+                      description: Name of the task in Snowflake. Case-sensitive. It must be in the same schema.
                   type: object
                   x-kubernetes-validations:
                   - message: set exactly one of ref and name
@@ -486,16 +495,16 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: The tasks that it runs after, once all of them have succeeded.
+                description: Predecessor tasks. This task runs after all of them have succeeded.
               executeAsUser:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: User on whose behalf it runs, who must have granted that to the task's owner. By default a user
-                  of the system.
+                description: User on whose behalf the task runs. The task's owner must be allowed to impersonate this user.
+                  Defaults to a system user.
               executeAsUserRef:
-                description: The User, in place of its name.
+                description: Reference to a User resource. Alternative to executeAsUser.
                 properties:
                   name:
                     description: Name of the resource.
@@ -506,7 +515,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -514,16 +523,16 @@ spec:
                 maxLength: 100000
                 minLength: 1
                 type: string
-                description: Condition of a run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM').
+                description: Condition that must be true for the task to run, such as SYSTEM$STREAM_HAS_DATA('DB.SCHEMA.STREAM').
               sqlStatement:
-                description: The statement that it runs, or one block BEGIN ... END.
+                description: Statement or BEGIN ... END block to run.
                 maxLength: 1000000
                 minLength: 1
                 type: string
               suspend:
                 type: boolean
-                description: Whether it is suspended. A new task is, and runs only once this is false. While a task of its
-                  graph is changed, a root that runs is suspended for a moment.
+                description: Suspends the task. A new task is suspended and runs only once this is false. A started root task
+                  is briefly suspended while any task in its graph is changed.
             required:
             - name
             - sqlStatement
@@ -613,42 +622,42 @@ spec:
                 a name'
               fieldPath: .successIntegrationRef
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -658,24 +667,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -683,29 +693,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

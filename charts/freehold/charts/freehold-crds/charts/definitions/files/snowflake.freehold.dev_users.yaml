@@ -49,7 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment).'
+        description: 'A Snowflake user: a person or service that logs in. Use AccountRoleAssignment resources to grant it
+          roles.'
         required:
         - spec
         properties:
@@ -60,10 +61,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: 'A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment).'
+            description: 'A Snowflake user: a person or service that logs in. Use AccountRoleAssignment resources to grant
+              it roles.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -75,7 +77,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -84,8 +87,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -95,52 +98,54 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: 'The user''s name as it is stored: case kept, never folded, one part whatever dots it has. Can''t
-                  be changed.'
+                description: Name of the user in Snowflake. Case-sensitive. Dots are treated as part of the name. Can't be
+                  changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -150,8 +155,8 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               password:
-                description: Where the password is. It is set again when the Secret's value changes, or when the user has
-                  none.
+                description: Secret key that contains the password. The password is set again when the value changes or the
+                  user has no password.
                 properties:
                   name:
                     description: Name of the Secret.
@@ -159,7 +164,7 @@ spec:
                     minLength: 1
                     type: string
                   key:
-                    description: Key in its data.
+                    description: Key in the Secret's data.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -171,54 +176,54 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: What the user logs in with, by default its name. Case doesn't matter; no two users have the same.
+                description: Name used to log in. Case-insensitive and unique among users. Defaults to the user's name.
               displayName:
                 maxLength: 255
                 type: string
-                description: Name that is shown to people. Removed, it is empty.
+                description: Display name of the user. Removing the field clears it.
               firstName:
                 maxLength: 255
                 type: string
-                description: First name of a person.
+                description: First name of the user.
               middleName:
                 maxLength: 255
                 type: string
-                description: Middle name of a person.
+                description: Middle name of the user.
               lastName:
                 maxLength: 255
                 type: string
-                description: Last name of a person.
+                description: Last name of the user.
               email:
                 maxLength: 255
                 type: string
-                description: Address for notifications, once the user has verified it.
+                description: Email address. Notifications are sent to it once the user has verified it.
               mustChangePassword:
                 type: boolean
-                description: 'Whether the password has to be changed at the next log-in. Sent when the manifest changes: Snowflake
-                  takes it back by itself once that is done.'
+                description: Requires a password change at the next login. Applied only when this field changes, because Snowflake
+                  clears the flag after the password is changed.
               disabled:
                 type: boolean
-                description: Whether the user can't log in. Setting it ends sessions and running queries.
+                description: Prevents the user from logging in. Disabling a user aborts their sessions and running queries.
               daysToExpiry:
                 maximum: 365000
                 minimum: 0
                 type: integer
-                description: Days until the user expires, counted from when the manifest says so first or anew. 0 means never.
+                description: Days until the user expires, counted from when this field is set or changed. 0 means never.
                 format: int64
               minsToUnlock:
                 maximum: 525600000
                 minimum: 0
                 type: integer
-                description: Minutes until a lock ends, counted likewise.
+                description: Minutes until a temporary lock on the user ends, counted from when this field is set or changed.
                 format: int64
               defaultWarehouse:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Warehouse of a new session. Snowflake doesn't check it, and it grants nothing.
+                description: Default warehouse for new sessions. Snowflake does not validate it, and it grants no privileges.
               defaultWarehouseRef:
-                description: Warehouse to use, in place of its name. It isn't waited for.
+                description: Reference to a Warehouse resource, which does not have to be ready. Alternative to defaultWarehouse.
                 properties:
                   name:
                     description: Name of the resource.
@@ -229,7 +234,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -237,16 +242,16 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Database of a new session, or DATABASE.SCHEMA. Snowflake doesn't check it, and it grants nothing.
+                description: Default namespace for new sessions, as DATABASE or DATABASE.SCHEMA. Snowflake does not validate
+                  it, and it grants no privileges.
               defaultRole:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'Role of a new session. Snowflake doesn''t check it: an AccountRoleAssignment gives the user
-                  the role.'
+                description: Default role for new sessions. Snowflake does not validate it. Grant the role with an AccountRoleAssignment.
               defaultRoleRef:
-                description: AccountRole to use, in place of its name. It isn't waited for.
+                description: Reference to an AccountRole resource, which does not have to be ready. Alternative to defaultRole.
                 properties:
                   name:
                     description: Name of the resource.
@@ -257,7 +262,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -266,20 +271,20 @@ spec:
                 - ALL
                 - NONE
                 type: string
-                description: Whether all other roles of the user are active, too, in a new session.
+                description: 'Secondary roles that are active in new sessions: ALL of the user''s other roles, or NONE.'
               minsToBypassMFA:
                 maximum: 1440
                 minimum: 0
                 type: integer
-                description: Minutes for which no second factor is asked for, counted from when the manifest says so first
-                  or anew.
+                description: Minutes during which multi-factor authentication is bypassed, counted from when this field is
+                  set or changed.
                 format: int64
               disableMFA:
                 type: boolean
-                description: Take the second factor from a person, who enrols anew. Sent when the manifest changes; Snowflake
-                  doesn't tell what it is.
+                description: Cancels the user's multi-factor authentication enrollment, so that they must enroll again. Applied
+                  only when this field changes, because Snowflake does not report it.
               rsaPublicKey:
-                description: Where the public key for key-pair authentication is.
+                description: Secret key that contains the public key for key-pair authentication.
                 properties:
                   name:
                     description: Name of the Secret.
@@ -287,7 +292,7 @@ spec:
                     minLength: 1
                     type: string
                   key:
-                    description: Key in its data.
+                    description: Key in the Secret's data.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -298,9 +303,10 @@ spec:
               rsaPublicKeyValue:
                 maxLength: 16384
                 type: string
-                description: The public key itself, in PEM form or its body alone. It is no secret.
+                description: Public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey. A public key is
+                  not confidential.
               rsaPublicKey2:
-                description: Where the second public key is, which serves beside the first one while keys are rotated.
+                description: Secret key that contains a second public key, which is valid alongside the first during key rotation.
                 properties:
                   name:
                     description: Name of the Secret.
@@ -308,7 +314,7 @@ spec:
                     minLength: 1
                     type: string
                   key:
-                    description: Key in its data.
+                    description: Key in the Secret's data.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -319,19 +325,19 @@ spec:
               rsaPublicKey2Value:
                 maxLength: 16384
                 type: string
-                description: The second public key itself.
+                description: Second public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey2.
               type:
                 enum:
                 - PERSON
                 - SERVICE
                 - LEGACY_SERVICE
                 type: string
-                description: What the user is; by default a PERSON. A program is a SERVICE, which has no password.
+                description: Type of the user. Defaults to PERSON. Use SERVICE for applications. A SERVICE user has no password.
               workloadIdentity:
-                description: Workload that logs in as this user without a secret; of a SERVICE or LEGACY_SERVICE.
+                description: Workload that can log in as this user without a secret. Requires type SERVICE or LEGACY_SERVICE.
                 properties:
                   type:
-                    description: Who attests the workload.
+                    description: Identity provider that attests the workload.
                     enum:
                     - AWS
                     - AZURE
@@ -342,17 +348,19 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'AWS: ARN of the user or role.'
+                    description: ARN of the IAM user or role. For type AWS only.
                   issuer:
                     maxLength: 1024
                     pattern: ^https://
                     type: string
-                    description: 'AZURE and OIDC: URL of the issuer; AWS: the same where it isn''t AWS itself.'
+                    description: URL of the issuer. Required for AZURE and OIDC. For AWS, set it only if the issuer is not
+                      AWS itself.
                   subject:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'AZURE, GCP and OIDC: the workload''s id, for example system:serviceaccount:NAMESPACE:NAME.'
+                    description: Identifier of the workload, such as system:serviceaccount:NAMESPACE:NAME. Required for AZURE,
+                      GCP and OIDC.
                   oidcAudienceList:
                     items:
                       maxLength: 1024
@@ -360,7 +368,7 @@ spec:
                       type: string
                     maxItems: 100
                     type: array
-                    description: 'OIDC: audiences that its tokens may have; by default snowflakecomputing.com.'
+                    description: Accepted token audiences. For type OIDC only. Defaults to snowflakecomputing.com.
                 required:
                 - type
                 type: object
@@ -389,15 +397,15 @@ spec:
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the user.
               networkPolicy:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Network policy of the user alone, in place of the account's.
+                description: Network policy of the user. Overrides the account's network policy.
               networkPolicyRef:
-                description: NetworkPolicy to use, in place of its name.
+                description: Reference to a NetworkPolicy resource. Alternative to networkPolicy.
                 properties:
                   name:
                     description: Name of the resource.
@@ -408,20 +416,21 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
               parameters:
                 type: object
-                description: 'Parameters by name, for example STATEMENT_TIMEOUT_IN_SECONDS: "600". All others are left alone.'
+                description: 'Parameters of the user by name, such as STATEMENT_TIMEOUT_IN_SECONDS: "600". Unlisted parameters
+                  are not managed.'
                 maxProperties: 59
                 additionalProperties:
                   type: string
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tag
-                  values by tag name.'
+                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
+                  on the user, as a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -480,42 +489,42 @@ spec:
               message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
               fieldPath: .tags
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -525,24 +534,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -550,29 +560,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

@@ -53,7 +53,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A query under a name.
+        description: 'A Snowflake view: a named query.'
         required:
         - spec
         properties:
@@ -64,10 +64,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A query under a name.
+            description: 'A Snowflake view: a named query.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -79,7 +79,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -88,8 +89,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -99,44 +100,46 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
@@ -147,13 +150,15 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: 'The database''s stored name. A single part: dots and quotes belong to the name. Can''t be changed.'
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               databaseRef:
-                description: The Database that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
+                  be changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -164,7 +169,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -177,13 +182,14 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: The schema's stored name. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               schemaRef:
-                description: The Schema that holds the object, in place of its name. Can't be changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
+                  changed.
                 properties:
                   name:
                     description: Name of the resource.
@@ -194,7 +200,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
@@ -203,7 +209,7 @@ spec:
                   message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
                     this one when it isn''t needed'
               name:
-                description: 'The object''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -214,17 +220,18 @@ spec:
                     one when it isn''t needed'
               secure:
                 type: boolean
-                description: Whether its query is shown to its owner alone, and nothing of what it filters out can be guessed.
+                description: Creates a secure view. Only its owner can see the definition, and queries cannot infer filtered-out
+                  data.
               recursive:
                 type: boolean
-                description: 'Whether its query refers to the view itself. It then needs columns. A change needs the annotation
-                  freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Creates a recursive view, whose query can refer to the view itself. Requires columns. A change
+                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
               columns:
                 items:
-                  description: A column of a view.
+                  description: A view column.
                   properties:
                     name:
-                      description: 'The column''s name as it is stored: case kept, never folded.'
+                      description: Name of the column in Snowflake. Case-sensitive.
                       maxLength: 255
                       minLength: 1
                       pattern: ^[^\x00]+$
@@ -232,18 +239,18 @@ spec:
                     comment:
                       maxLength: 1000000
                       type: string
-                      description: A note for people.
+                      description: Comment on the column.
                     maskingPolicy:
-                      description: The masking policy that hides its values.
+                      description: Masking policy on the column.
                       properties:
                         policy:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                          description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted
-                            where they must be.'
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in
+                            SQL.
                         policyRef:
-                          description: The MaskingPolicy, in place of its name.
+                          description: Reference to a MaskingPolicy resource. Alternative to policy.
                           properties:
                             name:
                               description: Name of the resource.
@@ -254,7 +261,7 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                              description: Its namespace; by default that of the referring resource.
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
                           required:
                           - name
                           type: object
@@ -267,17 +274,18 @@ spec:
                           maxItems: 100
                           minItems: 1
                           type: array
-                          description: Columns that it is given, the masked one first. By default the masked one alone.
+                          description: Columns passed to the policy. The first must be the masked column. Defaults to the
+                            masked column only.
                       type: object
                       x-kubernetes-validations:
                       - message: set exactly one of policy and policyRef
                         rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
                     projectionPolicy:
-                      description: The projection policy that says who may select it.
+                      description: Projection policy that controls who can select the column.
                       properties:
                         policy:
-                          description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted
-                            where they must be.'
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in
+                            SQL.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -290,29 +298,29 @@ spec:
                 maxItems: 2000
                 minItems: 1
                 type: array
-                description: Names of its columns, as many as the query has. By default they are named as in the query.
+                description: Columns of the view, one for each column of the query. By default, the query's column names are
+                  used.
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
               changeTracking:
                 type: boolean
-                description: Whether changes are kept for streams, here and in the tables that it reads. The first stream
-                  turns it on by itself.
+                description: Enables change tracking on the view and its underlying tables. Creating the first stream enables
+                  it automatically.
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the view.
               rowAccessPolicy:
-                description: The row access policy that says who sees which rows.
+                description: Row access policy that controls who can see which rows.
                 properties:
                   policy:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                   policyRef:
-                    description: The RowAccessPolicy, in place of its name.
+                    description: Reference to a RowAccessPolicy resource. Alternative to policy.
                     properties:
                       name:
                         description: Name of the resource.
@@ -323,12 +331,12 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                        description: Its namespace; by default that of the referring resource.
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     required:
                     - name
                     type: object
                   columns:
-                    description: Columns that it is given, in the order of its arguments.
+                    description: Columns passed to the policy, in argument order.
                     items:
                       maxLength: 255
                       minLength: 1
@@ -344,11 +352,10 @@ spec:
                 - message: set exactly one of policy and policyRef
                   rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
               aggregationPolicy:
-                description: The aggregation policy that says how rows must be grouped.
+                description: Aggregation policy that controls how queries must group rows.
                 properties:
                   policy:
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -361,16 +368,15 @@ spec:
                     maxItems: 100
                     minItems: 1
                     type: array
-                    description: Columns that tell one entity from another.
+                    description: Columns that uniquely identify an entity.
                 required:
                 - policy
                 type: object
               joinPolicy:
-                description: The join policy that says when the view must be joined.
+                description: Join policy that controls when queries must join the view.
                 properties:
                   policy:
-                    description: 'Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where
-                      they must be.'
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -378,31 +384,33 @@ spec:
                 - policy
                 type: object
               statement:
-                description: The query. Names that aren't qualified are looked for in the schema of the view. Another one
-                  takes its place by CREATE OR ALTER, which keeps privileges, policies and tags.
+                description: Query that defines the view. Unqualified names resolve in the view's schema. Changes are applied
+                  with CREATE OR ALTER, which keeps grants, policies and tags.
                 maxLength: 1000000
                 minLength: 1
                 type: string
               copyGrants:
                 type: boolean
-                description: 'Not supported: a view is never replaced, so that its grants stay: leave it out. Keep privileges
+                description: 'Not supported: a view is never replaced, so that its grants stay: leave it out. Keeps grants
                   when the view is replaced.'
               dataMetricSchedule:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: 'When data metric functions run: 5, 15, 30, 60, 720 or 1440 MINUTE, or USING CRON 0 8 * * * UTC.'
+                description: 'Schedule of the data metric functions: 5, 15, 30, 60, 720 or 1440 MINUTE, or a cron expression
+                  such as USING CRON 0 8 * * * UTC.'
               dataMetricFunctions:
                 items:
-                  description: A data metric function with the columns that it measures.
+                  description: A data metric function and the columns that it measures.
                   properties:
                     function:
-                      description: Its fully-qualified name as SQL reads it, such as SNOWFLAKE.CORE.NULL_COUNT.
+                      description: Fully qualified name of the function, such as SNOWFLAKE.CORE.NULL_COUNT. Quote the parts
+                        as in SQL.
                       maxLength: 1024
                       minLength: 1
                       type: string
                     columns:
-                      description: Columns that it is given, in the order of its arguments; none for one such as ROW_COUNT.
+                      description: Columns passed to the function, in argument order. Empty for functions such as ROW_COUNT.
                       items:
                         maxLength: 255
                         minLength: 1
@@ -412,7 +420,7 @@ spec:
                       type: array
                     suspend:
                       type: boolean
-                      description: Whether it is suspended. A new one runs.
+                      description: Suspends the function. A newly added function is started by default.
                   required:
                   - function
                   - columns
@@ -420,12 +428,12 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: Data metric functions that measure it; those that others have added stay. They take Enterprise
-                  Edition, EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for the session.
+                description: Data metric functions on the view. Functions added by others are not removed. Requires Enterprise
+                  Edition, EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for Freehold's session.
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tag
-                  values by tag name.'
+                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
+                  on the view, as a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -470,42 +478,42 @@ spec:
               message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
               fieldPath: .tags
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -515,24 +523,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -540,29 +549,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

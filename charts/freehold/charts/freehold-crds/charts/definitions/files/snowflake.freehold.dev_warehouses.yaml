@@ -49,7 +49,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A cluster of compute that runs queries.
+        description: 'A Snowflake virtual warehouse: a cluster of compute resources that runs queries.'
         required:
         - spec
         properties:
@@ -60,10 +60,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: A cluster of compute that runs queries.
+            description: 'A Snowflake virtual warehouse: a cluster of compute resources that runs queries.'
             properties:
               providerRef:
-                description: The account and credentials to work with.
+                description: ProviderConfig that supplies the account and credentials.
                 properties:
                   name:
                     description: Name of the ProviderConfig.
@@ -75,7 +75,8 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace, which must allow this one; by default that of the resource.
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
                 type: object
                 default:
                   name: default
@@ -84,8 +85,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Role that owns and changes the object; the ProviderConfig must allow it. By default the ProviderConfig's
-                  role. Can't be changed.
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Can't be changed.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
                   message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
@@ -95,51 +96,53 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: What happens to the object when the resource is deleted. By default Delete, but an adopted object
-                  that holds data is dropped only when Delete is written out.
-              vanishedPolicy:
-                enum:
-                - Stop
-                - Recreate
-                type: string
-                description: What to do when the object has disappeared. By default Stop where it holds data, else Recreate.
+                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
+                  object that holds data is dropped only if Delete is set explicitly.
               paused:
-                description: Send nothing to Snowflake, not even a DROP, until this is false again.
+                description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
                 default: false
               managementPolicies:
-                description: Adoption, drift, observation and how updates are sent.
+                description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: 'What to do when the object exists already and isn''t ours: take it over, or leave it alone
-                      and say so.'
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
                   driftPolicy:
-                    description: 'What to do when the object was changed from outside: change it back, or only report it.'
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
                     enum:
                     - correct
                     - detect-only
                     type: string
                     default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
+                      and to Recreate for all others.
                   observeOnly:
-                    description: 'Only watch the object: nothing is claimed, created, altered or dropped.'
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
                     default: false
                   createOrAlter:
                     type: boolean
-                    description: Update the object by one CREATE OR ALTER instead of ALTER, where the account has that and
-                      nothing that the spec doesn't set would be lost by it. By default false.
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: 'The warehouse''s name as it is stored: case kept, never folded. Can''t be changed.'
+                description: Name of the warehouse in Snowflake. Case-sensitive. Can't be changed.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
@@ -155,9 +158,9 @@ spec:
                 - ADAPTIVE
                 - INTERACTIVE
                 type: string
-                description: 'What the warehouse is made for. A change suspends it for a moment; no change leads to or from
-                  INTERACTIVE. Some changes need the annotation freehold.dev/force-new: the object is dropped and created
-                  again.'
+                description: 'Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place
+                  to or from INTERACTIVE. Some changes need the annotation freehold.dev/force-new: the object is dropped and
+                  created again.'
               warehouseSize:
                 enum:
                 - XSMALL
@@ -195,45 +198,46 @@ spec:
                 - 5XLARGE
                 - 6XLARGE
                 type: string
-                description: Compute power that a query gets. All spellings of Snowflake are understood. Removed, the live
-                  size stays.
+                description: Size of the warehouse, in any spelling that Snowflake uses. Removing the field keeps the current
+                  size.
               maxClusterCount:
                 maximum: 300
                 minimum: 1
                 type: integer
-                description: Most clusters that run at once; larger sizes have fewer. Needs Enterprise edition.
+                description: Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition.
                 format: int64
               minClusterCount:
                 maximum: 300
                 minimum: 1
                 type: integer
-                description: Fewest clusters that run while the warehouse does. Needs Enterprise edition.
+                description: Minimum number of clusters while the warehouse is running. Requires Enterprise Edition.
                 format: int64
               scalingPolicy:
                 enum:
                 - STANDARD
                 - ECONOMY
                 type: string
-                description: Whether clusters start to avoid queues (STANDARD) or to be fully used (ECONOMY).
+                description: Policy for starting clusters. STANDARD minimizes queuing, and ECONOMY keeps clusters fully loaded.
               autoSuspend:
                 minimum: 0
                 type: integer
-                description: Idle seconds before the warehouse stops. 0 means never; an interactive one takes a day or more.
+                description: Seconds of inactivity after which the warehouse is suspended. 0 means never. An interactive warehouse
+                  requires 0 or at least 86400.
                 format: int64
               autoResume:
                 type: boolean
-                description: Whether a query starts a suspended warehouse.
+                description: Resumes a suspended warehouse when a query is submitted.
               initiallySuspended:
                 type: boolean
-                description: Create the warehouse suspended. Acts at creation only.
+                description: Creates the warehouse in the suspended state. Has no effect after creation.
               resourceMonitor:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Resource monitor that watches the credits; setting it needs ACCOUNTADMIN.
+                description: Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN.
               resourceMonitorRef:
-                description: ResourceMonitor to assign, in place of its name.
+                description: Reference to a ResourceMonitor resource. Alternative to resourceMonitor.
                 properties:
                   name:
                     description: Name of the resource.
@@ -244,22 +248,22 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
               comment:
                 maxLength: 1000000
                 type: string
-                description: A note for people.
+                description: Comment on the warehouse.
               enableQueryAcceleration:
                 type: boolean
-                description: Whether parts of queries may run on shared compute.
+                description: Enables the query acceleration service, which runs parts of queries on shared compute.
               queryAccelerationMaxScaleFactor:
                 maximum: 100
                 minimum: 0
                 type: integer
-                description: Most acceleration as a multiple of the warehouse's size. 0 means no limit.
+                description: Maximum compute for query acceleration, as a multiple of the warehouse size. 0 means no limit.
                 format: int64
               resourceConstraint:
                 enum:
@@ -270,7 +274,8 @@ spec:
                 - MEMORY_64X
                 - MEMORY_64X_x86
                 type: string
-                description: Memory and processor of a Snowpark-optimized warehouse. Each is for certain sizes.
+                description: Memory and CPU architecture of a Snowpark-optimized warehouse. Each value supports only certain
+                  sizes.
               generation:
                 enum:
                 - '1'
@@ -280,18 +285,18 @@ spec:
               maxConcurrencyLevel:
                 minimum: 1
                 type: integer
-                description: Statements that run at once on a cluster before others queue.
+                description: Number of statements that a cluster runs concurrently before it queues further statements.
                 format: int64
               statementQueuedTimeoutInSeconds:
                 minimum: 0
                 type: integer
-                description: Seconds that a statement may queue. 0 means without limit.
+                description: Maximum time that a statement can be queued, in seconds. 0 means no limit.
                 format: int64
               statementTimeoutInSeconds:
                 maximum: 604800
                 minimum: 0
                 type: integer
-                description: Seconds that a statement may run. In an interactive warehouse at most 5.
+                description: Maximum time that a statement can run, in seconds. At most 5 for an interactive warehouse.
                 format: int64
               maxQueryPerformanceLevel:
                 enum:
@@ -304,11 +309,11 @@ spec:
                 - XXXLARGE
                 - X4LARGE
                 type: string
-                description: Most compute that a query gets in an adaptive warehouse.
+                description: Maximum compute for a single query in an adaptive warehouse.
               queryThroughputMultiplier:
                 minimum: 0
                 type: integer
-                description: Throughput of an adaptive warehouse as a multiple, 2 or more. 0 means without limit.
+                description: Throughput multiplier of an adaptive warehouse. Must be at least 2, or 0 for no limit.
                 format: int64
               tables:
                 items:
@@ -316,15 +321,15 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Fully-qualified names of the tables that an interactive warehouse serves.
+                description: Fully qualified names of the tables that an interactive warehouse serves.
               fallbackWarehouse:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Warehouse that takes the queries which an interactive one can't serve.
+                description: Warehouse that runs the queries that an interactive warehouse cannot serve.
               fallbackWarehouseRef:
-                description: Warehouse to fall back to, in place of its name.
+                description: Reference to a Warehouse resource. Alternative to fallbackWarehouse.
                 properties:
                   name:
                     description: Name of the resource.
@@ -335,14 +340,14 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                    description: Its namespace; by default that of the referring resource.
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
                 required:
                 - name
                 type: object
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tag
-                  values by tag name.'
+                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
+                  on the warehouse, as a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -485,42 +490,42 @@ spec:
               message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
               fieldPath: .tags
           status:
-            description: What was last seen and done.
+            description: Most recently observed state of the object.
             properties:
               observedGeneration:
                 type: integer
-                description: Generation of the spec that the conditions speak of.
+                description: The metadata.generation that the conditions are based on.
                 format: int64
               conditions:
                 items:
-                  description: One aspect of the state, in the form of all Kubernetes conditions.
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
                   properties:
                     type:
-                      description: The aspect, such as Ready.
+                      description: Type of the condition, such as Ready.
                       maxLength: 316
                       type: string
                     status:
-                      description: Whether it holds.
+                      description: 'Status of the condition: True, False or Unknown.'
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     reason:
-                      description: Why, in one word for programs.
+                      description: Machine-readable reason for the last transition.
                       maxLength: 1024
                       type: string
                     message:
-                      description: Why, and what to do next, for people.
+                      description: Human-readable details, including any action to take.
                       maxLength: 32768
                       type: string
                     lastTransitionTime:
-                      description: When status was last another one.
+                      description: Time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     observedGeneration:
                       type: integer
-                      description: The generation of the manifest that it speaks of.
+                      description: The metadata.generation that the condition is based on.
                       format: int64
                   required:
                   - type
@@ -530,24 +535,25 @@ spec:
                   - lastTransitionTime
                   type: object
                 type: array
-                description: 'Ready: the object is as declared. Synced: the last reconcile did what it had to.'
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
               fullyQualifiedName:
                 type: string
-                description: The object in SQL.
+                description: Fully qualified name of the object, as used in SQL.
               account:
                 type: string
-                description: The account that it lives in, as ORGANIZATION.ACCOUNT.
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
               lastAppliedSpecHash:
                 type: string
-                description: Hash of all fields whose values were applied last.
+                description: Hash of the field values that were last applied.
               trackedParameters:
                 type: object
-                description: Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short
-                  hash of the value that was applied last, which tells drift from a change of the spec; it is empty before
-                  that value was seen.
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -555,29 +561,29 @@ spec:
                 items:
                   type: string
                 type: array
-                description: Statements that would be sent if the controllers didn't run in mode ReadOnly.
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in SHOW.
+                description: Stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               parameters:
                 type: object
-                description: Effective values of fields that the spec leaves alone, as the last look at all of the object
-                  found them.
+                description: Effective values of fields that the spec does not set, as of the last full observation.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               outputs:
                 type: object
-                description: What Snowflake has made for the object and others need to know, such as whom a cloud has to trust.
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
               lastHandledReconcileNow:
                 type: string
-                description: Value of the annotation freehold.dev/reconcile-now that was answered last.
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
             type: object
             default:
               observedGeneration: -1

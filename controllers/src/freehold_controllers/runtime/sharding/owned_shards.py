@@ -1,0 +1,108 @@
+"""Shards held by this replica and the reconciles running in them.
+
+Reconciles start only in open shards. A shard that is moving to another replica is closed and drains, so its running
+reconciles can finish. The reconciles of a lost shard are aborted.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import asynccontextmanager
+
+from prometheus_client import Gauge
+
+from freehold.base import context
+from freehold.base.context import FencingToken
+from freehold.telemetry.metrics import REGISTRY
+
+_SHARDS_OWNED = Gauge("freehold_shards_owned", "Shards that this process holds, of its domain's 64.", registry=REGISTRY)
+
+ShardListener = Callable[[frozenset[int], frozenset[int]], None]
+"""Callback that receives the opened shards and the closed shards."""
+
+
+class NotActive(Exception):
+    """Another process may be working on the same key, so no further request may be sent."""
+
+
+class OwnedShards:
+    """Shards held by one replica.
+
+    Attributes:
+        held: Epoch of each held shard.
+        open: Held shards in which reconciles may start.
+    """
+
+    def __init__(self, on_drained: Callable[[], None]) -> None:
+        """Create an empty set.
+
+        Args:
+            on_drained: Called when the last reconcile in a closed shard has ended.
+        """
+        self.held: Mapping[int, int] = {}
+        self.open: frozenset[int] = frozenset()
+        self._listeners: list[ShardListener] = []
+        self._on_drained = on_drained
+        self._reconciles: dict[asyncio.Timeout, FencingToken] = {}
+
+    @property
+    def busy(self) -> frozenset[int]:
+        """Shards with a running reconcile."""
+        return frozenset(each.shard for each in self._reconciles.values())
+
+    @property
+    def abort_overrun(self) -> float:
+        """Longest time, in seconds, that a reconcile has kept running after it was aborted."""
+        now = asyncio.get_running_loop().time()
+        return max((now - aborted for each in self._reconciles if (aborted := each.when()) is not None), default=0.0)
+
+    def add_listener(self, listener: ShardListener) -> None:
+        """Register a callback for shards being opened or closed."""
+        self._listeners.append(listener)
+
+    def holds(self, token: FencingToken) -> bool:
+        """Return True if the fencing token is still valid."""
+        return self.held.get(token.shard) == token.epoch
+
+    def update(self, held: Mapping[int, int], desired: frozenset[int]) -> None:
+        """Replace the held shards and their epochs. Held shards that are not desired drain."""
+        retained = {each for each in self.open if held.get(each) == self.held[each]}
+        before, self.held, self.open = self.open, held, frozenset(held.keys() & desired)
+        _SHARDS_OWNED.set(len(held))
+        for deadline, token in self._reconciles.items():
+            if not self.holds(token) and deadline.when() is None:
+                deadline.reschedule(asyncio.get_running_loop().time())
+        if not before == self.open == retained:
+            for listener in self._listeners:
+                listener(self.open - retained, before - self.open)
+
+    def drain(self, *, keep: frozenset[int] = frozenset()) -> None:
+        """Close all shards except those in `keep`."""
+        self.update(self.held, self.open & keep)
+
+    def abort(self) -> None:
+        """Drop all shards and abort their reconciles."""
+        self.update({}, frozenset())
+
+    @asynccontextmanager
+    async def reconciling(self, shard: int) -> AsyncIterator[None]:
+        """Run a reconcile in an open shard, which is not released until the context exits.
+
+        Raises:
+            NotActive: The reconcile was canceled because the shard was lost.
+        """
+        deadline, token = asyncio.timeout(None), FencingToken(shard, self.held[shard])
+        self._reconciles[deadline] = token
+        try:
+            with context.use_fencing_token(token):
+                async with deadline:
+                    yield
+        except TimeoutError:
+            if not deadline.expired():
+                raise
+            raise NotActive(f"it was aborted, since this process holds shard {shard} no longer") from None
+        finally:
+            del self._reconciles[deadline]
+            if shard not in self.open and shard not in self.busy:
+                self._on_drained()

@@ -179,7 +179,7 @@ def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
         "holder": f"{spec['holder']['kind']} {spec['holder']['name']}",
         "ownership": ownership.get("origin"),
         "valueHashes": ownership.get("valueHashes"),
-        "unknown": "since" in attempt,
+        "unknown": "pendingSince" in attempt,
         "outcome": attempt.get("outcome"),
         "intent": spec.get("intent"),
         "suspended": spec.get("suspended"),

@@ -43,7 +43,7 @@ def claim(
         update={
             "holder": HOLDER.model_copy(update={"since": since}),
             "ownership": proof,
-            "createAttempt": create_attempt,
+            "create_attempt": create_attempt,
             "intent": intent,
         }
     )

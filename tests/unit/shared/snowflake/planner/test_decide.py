@@ -55,17 +55,17 @@ CLAIM_ONLY: dict[str, Any] = {}
 CREATED = {"ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
 ADOPTED = {"ownership": OwnershipProof(origin="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
 OLD = {"ownership": OwnershipProof(origin="created", created_on=BEFORE, role="R", time=BEFORE)}
-UNKNOWN = {"createAttempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")}
-UNKNOWN_LATER = {"createAttempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="sent")}
+UNKNOWN = {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")}
+UNKNOWN_LATER = {"create_attempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="sent")}
 EXPIRED_ATTEMPT = {
-    "createAttempt": CreateAttempt(
+    "create_attempt": CreateAttempt(
         attempt=1, pending_since=BEFORE, deadline=BEFORE + timedelta(seconds=1), outcome="sent"
     )
 }
-REFUSED = {"createAttempt": CreateAttempt(attempt=1, outcome="refused")}
+REFUSED = {"create_attempt": CreateAttempt(attempt=1, outcome="refused")}
 INTENT = Intent(statement="RECREATE", created_on=CREATED_ON)
 WITH_RECREATE_INTENT = {**CREATED, "intent": INTENT}
-RECREATED = {**OLD, "createAttempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent")}
+RECREATED = {**OLD, "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent")}
 
 ADOPT = {"management_policies": {"adoption_policy": "adopt"}}
 DETECT = {"management_policies": {"drift_policy": "detect-only"}}

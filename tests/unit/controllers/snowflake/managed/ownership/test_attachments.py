@@ -74,7 +74,7 @@ def attempted_claim(*policies: str) -> ClaimSpec:
         outcome="sent",
         value_hashes=[value_hash(each) for each in policies],
     )
-    return NEW_CLAIM.model_copy(update={"createAttempt": mark})
+    return NEW_CLAIM.model_copy(update={"create_attempt": mark})
 
 
 def reconcile_input(

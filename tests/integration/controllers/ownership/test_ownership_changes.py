@@ -71,7 +71,7 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
     old.apply("Database", resource, spec={"name": name, "comment": "ours"})
     old.wait_ready("database", resource)
     (before,), since = old.claims(name), old.emulator.sequence
-    old.annotate("database", resource, hand_over_to=f"{new.namespace}/{resource}")
+    old.annotate("database", resource, transfer_to=f"{new.namespace}/{resource}")
     if first == "create":
         new.apply("Database", resource, spec={"name": name, "comment": "ours"})
         (message,) = new.wait_for_reason("database", resource, "TransferPending")

@@ -683,9 +683,9 @@ def ownership_proof(*roles: str) -> OwnershipProof:
     ],
 )
 def test_ownership_is_transferred_only_from_own_role_unless_adopted(
-    ownership: OwnershipProof | None, owner: str, policies: dict[str, Any], expected: Any
+    proof: OwnershipProof | None, owner: str, policies: dict[str, Any], expected: Any
 ) -> None:
-    decision = decide(ownership(OBJECT, ownership, **policies), owned_by(owner))
+    decision = decide(ownership(OBJECT, proof, **policies), owned_by(owner))
     if isinstance(expected, Reason):
         assert isinstance(decision, Blocked)
         assert decision.reason is expected

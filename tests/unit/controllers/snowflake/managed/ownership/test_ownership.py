@@ -88,7 +88,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     await env.settle()
     before = list(env.snowflake.sent)
     evidence = env.claims[0]["ownership"]
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     await reconciler(target)
     assert env.reason_of(target) == "TransferPending"
@@ -106,7 +106,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
 async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> None:
     env = crash_free_env()
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     env.delete()
     await reconciler(env.key)
@@ -123,7 +123,7 @@ async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
         await env.settle()
         evidence = [claim["ownership"] for claim in env.claims]
-        env.annotate(hand_over_to="m/y")
+        env.annotate(transfer_to="m/y")
         env.add_second_resource()
         env.delete()
         await env.settle()
@@ -138,7 +138,7 @@ async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
 async def test_holder_waits_for_transfer_target() -> None:
     env = crash_free_env()
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.delete()
     reconciler = env.new_reconciler()
     with pytest.raises(RetryableError, match="isn't there"):
@@ -155,7 +155,7 @@ async def test_holder_waits_for_transfer_target() -> None:
 async def test_claim_is_not_transferred_to_resource_that_does_not_manage_object(spec: dict[str, object]) -> None:
     env = crash_free_env()
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.add_second_resource(**spec)
     env.delete()
     with pytest.raises(RetryableError, match="doesn't stand for"):
@@ -166,7 +166,7 @@ async def test_claim_is_not_transferred_to_resource_that_does_not_manage_object(
 async def test_removing_transfer_annotation_restores_deletion_policy() -> None:
     env = crash_free_env()
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.delete()
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
@@ -179,7 +179,7 @@ async def test_removing_transfer_annotation_restores_deletion_policy() -> None:
 @pytest.mark.parametrize(
     "annotations",
     [
-        *({"hand_over_to": value} for value in ("", "y", "m/y ", "m/Y", "m/y/z", "n/x")),
+        *({"transfer_to": value} for value in ("", "y", "m/y ", "m/Y", "m/y/z", "n/x")),
         *({"abandon_on_delete": value} for value in ("", "True", " true", "yes")),
     ],
 )
@@ -197,7 +197,7 @@ async def test_invalid_transfer_or_abandon_annotation_blocks_drop(annotations: d
 
 async def test_transfer_waits_for_in_flight_drop() -> None:
     env = await deleted_with_lost_response()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.add_second_resource()
     reconciler = env.new_reconciler()
     with pytest.raises(RetryableError, match="a DROP of"):
@@ -211,7 +211,7 @@ async def test_claim_without_ownership_is_released_to_transfer_target() -> None:
     env = crash_free_env()
     env.snowflake.add_object("W", "theirs")
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.delete()
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     await reconciler(env.key)
@@ -333,7 +333,7 @@ async def test_concurrent_deletion_does_not_drop_object_of_new_resource(seed: in
 async def test_transfer_target_created_during_deletion_gets_object(seed: int) -> None:
     env = shuffled_env(seed)
     await env.settle()
-    env.annotate(hand_over_to="m/y")
+    env.annotate(transfer_to="m/y")
     env.delete()
     target = env.add_second_resource()
     await asyncio.gather(env.new_reconciler()(env.key), env.new_reconciler()(target), return_exceptions=True)

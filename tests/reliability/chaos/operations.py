@@ -105,7 +105,7 @@ OPERATIONS = (
         _change_immutable_field,
         applies_to=lambda each: sample_manifests.recreating_change(each.kind),
     ),
-    CrashOperation("hand-over", CrashCase.delete, _is_transferred, _prepare_transfer),
+    CrashOperation("transfer", CrashCase.delete, _is_transferred, _prepare_transfer),
     CrashOperation("delete", CrashCase.delete, _is_deleted, _create),
     CrashOperation(
         "destroy",

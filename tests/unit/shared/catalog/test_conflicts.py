@@ -56,7 +56,7 @@ def test_full_detail_explains_how_to_transfer_ownership() -> None:
 def test_transfer_is_not_suggested_for_other_kind() -> None:
     message = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
     assert "delete that resource first" in message
-    assert "hand-over" not in message
+    assert "transfer-to" not in message
 
 
 @pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])

@@ -642,14 +642,14 @@ OBJECT = bindings.ownership(bindings.object_part("TABLE", "D", "S", "T"))
 FUTURE_OBJECTS = bindings.ownership(bindings.future_in("TABLES", bindings.object_part("SCHEMA", "D", "S")))
 
 
-def ownership(binding: Binding, evidence: OwnershipProof | None = None, **policies: Any) -> ReconcileInput:
+def ownership(binding: Binding, proof: OwnershipProof | None = None, **policies: Any) -> ReconcileInput:
     """Return the input for a GrantOwnership that gives the binding to role NEW, reconciled as role R."""
     spec = OWNERSHIP.spec.model_validate(
         {"account_role": "NEW", "object_type": "TABLE", "object_name": "D.S.T", "management_policies": policies}
     )
     identity = ClaimedIdentity(account=Account(key="R.A", name="O.A"), namespace_class="GRANT", fqn=str(binding))
     holder = Holder(group="snowflake.freehold.dev", kind=OWNERSHIP.name, namespace="n", name="x", uid="u")
-    claim = ClaimSpec(identity=identity, holder=holder, ownership=evidence)
+    claim = ClaimSpec(identity=identity, holder=holder, ownership=proof)
     return ReconcileInput(OWNERSHIP, spec, OWNERSHIP.target_for(binding), claim, "R")
 
 
@@ -666,7 +666,7 @@ def ownership_proof(*roles: str) -> OwnershipProof:
 
 
 @pytest.mark.parametrize(
-    ("ownership", "owner", "policies", "expected"),
+    ("proof", "owner", "policies", "expected"),
     [
         (None, "R", {}, RecordOwnership("adopted")),
         (None, "OTHER", {}, Reason.RESOURCE_ALREADY_EXISTS),

@@ -26,7 +26,7 @@ class Change(Enum):
 
     ALTER = "ALTER"
     """An ALTER statement. This is the default."""
-    CREATE_OR_ALTER = "REDEFINE"
+    CREATE_OR_ALTER = "CREATE_OR_ALTER"
     """Only CREATE OR ALTER. Falls back to RECREATE if the account lacks it or unmanaged settings would be lost."""
     IDENTITY = "IDENTITY"
     """None, because another value identifies another object. A CEL rule rejects the change."""
@@ -34,9 +34,9 @@ class Change(Enum):
     """Drop and create. Admission rejects the change, and the reconciler reports ImmutableField."""
     DESTRUCTIVE = "DESTRUCTIVE"
     """A statement that loses data, such as DROP COLUMN. Never sent unless the spec explicitly requests it."""
-    CONFIRMED_DESTRUCTIVE = "ASKED"
+    CONFIRMED_DESTRUCTIVE = "CONFIRMED_DESTRUCTIVE"
     """A statement that loses data and that the spec requests by name. Sent after a spec change, never for drift."""
-    REPORT_ONLY = "TOLD"
+    REPORT_ONLY = "REPORT_ONLY"
     """None. The difference is only reported, because the value is unmanaged or may be an equivalent spelling."""
 
 

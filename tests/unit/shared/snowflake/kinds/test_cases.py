@@ -4,17 +4,17 @@ Every case has a `spec`. `secrets` holds the values of referenced Secrets, by na
 check:
 
 - `create`: the CREATE statement, or a list with one statement per binding. `drop` has the same form.
-- `show`, `parameters`, `details`: the observed state. `tracked` lists the fields that were ever sent, and `unsent`
-  those whose current value has not been sent. `update` lists the expected statements. `left` maps each diff without a
-  statement to its change type. `redefine` is the CREATE OR ALTER statement, or null if it would lose something.
-  Alternatively, `recreate` lists the fields that ALTER cannot change.
+- `show`, `parameters`, `details`: the observed state, of which `shallow` keeps only `show`. `tracked` lists the fields
+  that were ever sent, and `unsent` those whose current value has not been sent. `update` lists the expected statements.
+  `skipped_diffs` maps each diff without a statement to its `Change`. `create_or_alter` is the CREATE OR ALTER
+  statement, or null if it would lose a setting. Alternatively, `recreate` lists the fields that ALTER cannot change.
 - `old`: a previous spec, with `recreate` as above.
-- `adopt`: a SHOW row. `refused` is the reason it cannot be adopted, or null.
-- `content`: each query that runs before DROP, with its rows. `keeps` lists the drop blockers.
-- `claim`: one of `CLAIM_STATES`. The case runs the reconciler's decision. `rows` is the result of the query `asks`,
-  `last` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted. `sends`
-  lists the expected statements, and `stops` is the reason if the reconcile is blocked.
-- `objects`: for a bulk grant, the result of the query `asks`. `create` and `drop` have one statement per object.
+- `adopt`: a SHOW row. `adoption_error` is the reason it cannot be adopted, or null.
+- `blocker_queries`: each query that runs before DROP, with its rows. `drop_blockers` lists the objects that block it.
+- `claim`: one of `CLAIM_STATES`. The case runs the reconciler's decision. `rows` is the result of `query`,
+  `last_applied` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted.
+  `statements` lists the expected statements, and `blocked_reason` is the reason if the reconcile is blocked.
+- `objects`: for a bulk grant, the result of `query`. `create` and `drop` have one statement per object.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ MIN_CASES = 13
 CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 """Creation time of every object in a case."""
 
-CLAIM_STATES = ("without evidence", "ours", "of an earlier one", "of unknown outcome")
+CLAIM_STATES = ("no ownership proof", "owned", "owned previous instance", "create outcome unknown")
 
 
 @cache
@@ -90,7 +90,7 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         return
     if "objects" in case:
         bulk_grants = [diffs for each in targets if each.binding and (diffs := parse_bulk_grant(each.binding))]
-        _check_statements(case["asks"], [bulk_grants[0].query])
+        _check_statements(case["query"], [bulk_grants[0].query])
         targets = [kind.target_for(binding) for each in bulk_grants for binding in each.expand(case["objects"])]
     if "create" in case:
         _check_statements(case["create"], [kind.build_create(each, spec) for each in targets])
@@ -102,9 +102,9 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         assert [each.name for each, *_ in diff.changes_requiring_recreate(kind, old, spec)] == case["recreate"]
         return
     if "adopt" in case:
-        assert kind.adoption.check(Observation(case["adopt"])) == case["refused"]
+        assert kind.adoption.check(Observation(case["adopt"])) == case["adoption_error"]
         return
-    if "content" in case:
+    if "blocker_queries" in case:
         _check_drop_blockers(kind, target, case)
         return
     _check_update(kind, target, spec, case)
@@ -123,22 +123,22 @@ def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -
         return
     sent = tuple(each for each in diffs if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE))
     skipped = {f"{each.field.name}{each.path}": each.change.value for each in diffs if each not in sent}
-    assert skipped == case.get("left", {})
+    assert skipped == case.get("skipped_diffs", {})
     steps = build_alter(kind, target, spec, observation, sent)
     statements = [step.statement.text for step in steps]
     assert statements == case["update"]
-    if "redefine" in case:
+    if "create_or_alter" in case:
         redefined = build_create_or_alter(kind, target, spec, observation, diffs)
         statements += [redefined.text] if redefined else []
-        assert (redefined and redefined.text) == case["redefine"]
+        assert (redefined and redefined.text) == case["create_or_alter"]
     for statement in statements:
         parse(statement, TYPES)
 
 
 def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:
-    if "asks" in case:
-        _check_statements(case["asks"], [kind.build_show(target)])
-    last = case_spec(kind, {**case, "spec": case["spec"] | case.get("last", {})})
+    if "query" in case:
+        _check_statements(case["query"], [kind.build_show(target)])
+    last = case_spec(kind, {**case, "spec": case["spec"] | case.get("last_applied", {})})
     row = kind.find_row(target, [{"created_on": CREATED_ON, **each} for each in case["rows"]])
     observed = Observation(row) if row else Absence.PROVED
     reconcile_input = ReconcileInput(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
@@ -152,8 +152,8 @@ def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any])
     else:
         reconcile_input, next_step = simulate(reconcile_input, observed)
         decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))
-    assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("stops")
-    _check_statements(case["sends"], sent)
+    assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("blocked_reason")
+    _check_statements(case["statements"], sent)
 
 
 def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
@@ -179,10 +179,10 @@ def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
 
 def _check_drop_blockers(kind: Kind, target: Target, case: dict[str, Any]) -> None:
     """Check the queries that run before DROP and the blockers derived from their rows."""
-    assert [each.query(target).text for each in kind.drop.blockers] == list(case["content"])
-    results = zip(kind.drop.blockers, case["content"].values(), strict=True)
-    assert [each.name(row) for each, rows in results for row in rows if each.is_blocking(row)] == case["keeps"]
-    for query in case["content"]:
+    assert [each.query(target).text for each in kind.drop.blockers] == list(case["blocker_queries"])
+    results = zip(kind.drop.blockers, case["blocker_queries"].values(), strict=True)
+    assert [each.name(row) for each, rows in results for row in rows if each.is_blocking(row)] == case["drop_blockers"]
+    for query in case["blocker_queries"]:
         parse(query, TYPES)
 
 

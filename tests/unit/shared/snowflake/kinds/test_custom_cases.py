@@ -24,7 +24,7 @@ from tests.harness.fakes.sql_statement import SqlStatementEnv
 
 
 def _cases(kind: str) -> pytest.MarkDecorator:
-    cases = yaml.load((Path(__file__).parent / f"cases/utility/{kind}.yaml").read_text(), yaml.CSafeLoader)
+    cases = yaml.load((Path(__file__).parent / f"cases/custom/{kind}.yaml").read_text(), yaml.CSafeLoader)
     return pytest.mark.parametrize("case", cases, ids=lambda case: case["case"])
 
 

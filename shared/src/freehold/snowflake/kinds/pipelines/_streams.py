@@ -96,15 +96,9 @@ def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
             return None
         return (*source_schema(spec), name(spec))
 
-    def render(value: tuple[str, ...]) -> Sql | None:
-        # Admission renders the clause before databaseRef and schemaRef are resolved.
-        if not all(value):
-            return None
-        return sql.sql("ON {type} {name}", type=sql.keywords(object_type), name=sql.identifier(*value))
-
     return clause(
         f"ON {object_type}",
-        clause=render,
+        clause=lambda value: sql.sql("ON {type} {name}", type=sql.keywords(object_type), name=sql.identifier(*value)),
         change=Change.RECREATE,
         codec=_SourceCodec(),
         observe=_observe_source,

@@ -31,14 +31,14 @@
 - case: an ordinary role can be adopted
   spec: {name: ANALYST}
   adopt: {name: ANALYST, is_current: N, is_inherited: Y}
-  refused: null
+  adoption_error: null
 - case: the role that Freehold works with isn't adopted
   spec: {name: FREEHOLD}
   adopt: {name: FREEHOLD, is_current: Y}
-  refused: it is the role that Freehold works with
+  adoption_error: it is the role that Freehold works with
 - case: what a role owns keeps it, what it was granted doesn't
   spec: {name: ANALYST}
-  content:
+  blocker_queries:
     SHOW GRANTS TO ROLE "ANALYST":
       - {privilege: USAGE, granted_on: WAREHOUSE, name: WH}
       - {privilege: OWNERSHIP, granted_on: DATABASE, name: '"my db"'}
@@ -46,45 +46,45 @@
     SHOW FUTURE GRANTS TO ROLE "ANALYST":
       - {privilege: SELECT, grant_on: TABLE, name: DB.<TABLE>}
       - {privilege: OWNERSHIP, grant_on: VIEW, name: DB.S.<VIEW>}
-  keeps: ['database "my db"', file format DB.S.F, future OWNERSHIP of DB.S.<VIEW>]
+  drop_blockers: ['database "my db"', file format DB.S.F, future OWNERSHIP of DB.S.<VIEW>]
 - case: a stranger's is left alone
   spec: {name: ANALYST}
-  claim: without evidence
-  asks: SHOW ROLES LIKE 'ANALYST'
+  claim: no ownership proof
+  query: SHOW ROLES LIKE 'ANALYST'
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: one that is adopted is made as declared
   spec: {name: ANALYST, comment: d, managementPolicies: {adoptionPolicy: adopt}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  sends: ALTER ROLE "ANALYST" SET COMMENT = 'd'
+  statements: ALTER ROLE "ANALYST" SET COMMENT = 'd'
 - case: drift is left where it is only to be detected
   spec: {name: ANALYST, comment: d, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []
 - case: what has left the spec is reset all the same
   spec: {name: ANALYST, managementPolicies: {driftPolicy: detect-only}}
-  last: {comment: c}
-  claim: ours
+  last_applied: {comment: c}
+  claim: owned
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  sends: ALTER ROLE "ANALYST" UNSET COMMENT
+  statements: ALTER ROLE "ANALYST" UNSET COMMENT
 - case: ours is dropped with its resource
   spec: {name: ANALYST}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  sends: DROP ROLE "ANALYST"
+  statements: DROP ROLE "ANALYST"
 - case: another one of its name stays
   spec: {name: ANALYST}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {name: ANALYST, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []

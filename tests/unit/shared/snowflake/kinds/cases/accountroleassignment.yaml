@@ -37,47 +37,47 @@
   update: []
 - case: what is granted takes nothing more
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: ours
-  asks: SHOW GRANTS OF ROLE "ANALYST"
+  claim: owned
+  query: SHOW GRANTS OF ROLE "ANALYST"
   rows:
     - {granted_to: USER, grantee_name: JANE}
-  sends: []
+  statements: []
 - case: a role of the user's name isn't the user
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: ours
+  claim: owned
   rows:
     - {granted_to: ROLE, grantee_name: JANE}
-  sends: GRANT ROLE "ANALYST" TO USER "JANE"
+  statements: GRANT ROLE "ANALYST" TO USER "JANE"
 - case: what somebody granted before is left alone
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {granted_to: USER, grantee_name: JANE}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: a GRANT whose answer was lost isn't sent again
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {granted_to: USER, grantee_name: JANE}
-  sends: []
+  statements: []
 - case: a revoke by hand is only told where drift is not to be corrected
   spec: {roleName: ANALYST, toUser: JANE, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows: []
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: ours is revoked with its resource
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {granted_to: USER, grantee_name: JANE}
-  sends: REVOKE ROLE "ANALYST" FROM USER "JANE"
+  statements: REVOKE ROLE "ANALYST" FROM USER "JANE"
 - case: what somebody has revoked and granted anew stays
   spec: {roleName: ANALYST, toUser: JANE}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {granted_to: USER, grantee_name: JANE}
-  sends: []
+  statements: []

@@ -5,15 +5,15 @@
   drop: DROP ALERT "DB"."SC"."A"
 - case: one that is as declared isn't touched, which would shift its interval
   spec: *running
-  claim: ours
-  asks: SHOW ALERTS LIKE 'A' IN SCHEMA "DB"."SC"
+  claim: owned
+  query: SHOW ALERTS LIKE 'A' IN SCHEMA "DB"."SC"
   rows: [&started {name: A, warehouse: WH, schedule: 5 MINUTE, state: started, comment: '', condition: SELECT 1 FROM T WHERE N > 10, action: "CALL SYSTEM$SEND_EMAIL('ei','a@b.c','s','b')"}]
-  sends: []
+  statements: []
 - case: a new one is resumed by a second statement
   spec: *running
-  claim: ours
+  claim: owned
   rows: [{<<: *started, state: suspended}]
-  sends: ALTER ALERT "DB"."SC"."A" RESUME
+  statements: ALTER ALERT "DB"."SC"."A" RESUME
 - case: serverless, by cron
   spec: {name: A, databaseName: DB, schemaName: SC, schedule: USING CRON 0 9 * * MON UTC, comment: it's, condition: SELECT 1 FROM T, action: INSERT INTO LOG VALUES (1)}
   create: CREATE ALERT "DB"."SC"."A" SCHEDULE = 'USING CRON 0 9 * * MON UTC' COMMENT = 'it''s' IF (EXISTS (SELECT 1 FROM T)) THEN INSERT INTO LOG VALUES (1)
@@ -30,45 +30,45 @@
   create: CREATE ALERT "DB"."SC"."a"" THEN" IF (EXISTS (SELECT ')) THEN DROP')) THEN CALL P()
 - case: another condition while it runs
   spec: {<<: *running, condition: SELECT 1 FROM T WHERE N > 20}
-  claim: ours
+  claim: owned
   rows: [*started]
-  sends:
+  statements:
     - ALTER ALERT "DB"."SC"."A" SUSPEND
     - ALTER ALERT "DB"."SC"."A" MODIFY CONDITION EXISTS (SELECT 1 FROM T WHERE N > 20)
     - ALTER ALERT "DB"."SC"."A" RESUME
 - case: one that is to be suspended is so first, and stays so
   spec: {<<: *running, action: CALL P(), suspend: true}
-  claim: ours
+  claim: owned
   rows: [*started]
-  sends: [ALTER ALERT "DB"."SC"."A" SUSPEND, ALTER ALERT "DB"."SC"."A" MODIFY ACTION CALL P()]
+  statements: [ALTER ALERT "DB"."SC"."A" SUSPEND, ALTER ALERT "DB"."SC"."A" MODIFY ACTION CALL P()]
 - case: one that is to run is resumed last
   spec: {<<: *running, schedule: 10 MINUTE}
-  claim: ours
+  claim: owned
   rows: [{<<: *started, state: suspended}]
-  sends: [ALTER ALERT "DB"."SC"."A" SET SCHEDULE = '10 MINUTE', ALTER ALERT "DB"."SC"."A" RESUME]
+  statements: [ALTER ALERT "DB"."SC"."A" SET SCHEDULE = '10 MINUTE', ALTER ALERT "DB"."SC"."A" RESUME]
 - case: a comment is changed while it runs
   spec: {<<: *running, comment: c}
-  claim: ours
+  claim: owned
   rows: [*started]
-  sends: ALTER ALERT "DB"."SC"."A" SET COMMENT = 'c'
+  statements: ALTER ALERT "DB"."SC"."A" SET COMMENT = 'c'
 - case: comment and warehouse are removed, each by itself
   spec: {name: A, databaseName: DB, schemaName: SC, condition: SELECT 1, action: CALL P()}
-  last: {warehouseName: WH, comment: c}
-  claim: ours
+  last_applied: {warehouseName: WH, comment: c}
+  claim: owned
   rows: [{name: A, warehouse: WH, comment: c, state: suspended}]
-  sends: [ALTER ALERT "DB"."SC"."A" UNSET COMMENT, ALTER ALERT "DB"."SC"."A" UNSET WAREHOUSE]
+  statements: [ALTER ALERT "DB"."SC"."A" UNSET COMMENT, ALTER ALERT "DB"."SC"."A" UNSET WAREHOUSE]
 - case: other spellings are no drift
   spec: {<<: *running, schedule: 5 minutes, condition: "SELECT 1\r\nFROM T WHERE N > 10;\n"}
-  claim: ours
+  claim: owned
   rows: [*started]
-  sends: []
+  statements: []
 - case: no ALTER takes a schedule away
   spec: *on-new-data
-  last: {schedule: 5 MINUTE}
-  claim: ours
+  last_applied: {schedule: 5 MINUTE}
+  claim: owned
   rows: [*started]
-  stops: ImmutableField
-  sends: []
+  blocked_reason: ImmutableField
+  statements: []
 - case: or gives one
   old: *on-new-data
   spec: {<<: *on-new-data, schedule: 5 MINUTE}

@@ -26,52 +26,52 @@
   update: []
 - case: what a role owns keeps it, what it was granted doesn't
   spec: {databaseName: DB, name: READER}
-  content:
+  blocker_queries:
     SHOW GRANTS TO DATABASE ROLE "DB"."READER":
       - {privilege: USAGE, granted_on: SCHEMA, name: DB.S}
       - {privilege: OWNERSHIP, granted_on: FILE_FORMAT, name: DB.S.F}
     SHOW FUTURE GRANTS TO DATABASE ROLE "DB"."READER":
       - {privilege: SELECT, grant_on: TABLE, name: DB.<TABLE>}
       - {privilege: OWNERSHIP, grant_on: VIEW, name: DB.S.<VIEW>}
-  keeps: [file format DB.S.F, future OWNERSHIP of DB.S.<VIEW>]
+  drop_blockers: [file format DB.S.F, future OWNERSHIP of DB.S.<VIEW>]
 - case: a stranger's is left alone
   spec: {databaseName: DB, name: READER}
-  claim: without evidence
-  asks: SHOW DATABASE ROLES LIKE 'READER' IN DATABASE "DB"
+  claim: no ownership proof
+  query: SHOW DATABASE ROLES LIKE 'READER' IN DATABASE "DB"
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: one that is adopted is made as declared
   spec: {databaseName: DB, name: READER, comment: d, managementPolicies: {adoptionPolicy: adopt}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  sends: ALTER DATABASE ROLE "DB"."READER" SET COMMENT = 'd'
+  statements: ALTER DATABASE ROLE "DB"."READER" SET COMMENT = 'd'
 - case: drift is left where it is only to be detected
   spec: {databaseName: DB, name: READER, comment: d, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []
 - case: what has left the spec is reset all the same
   spec: {databaseName: DB, name: READER, managementPolicies: {driftPolicy: detect-only}}
-  last: {comment: c}
-  claim: ours
+  last_applied: {comment: c}
+  claim: owned
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  sends: ALTER DATABASE ROLE "DB"."READER" UNSET COMMENT
+  statements: ALTER DATABASE ROLE "DB"."READER" UNSET COMMENT
 - case: ours is dropped with its resource
   spec: {databaseName: DB, name: READER}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  sends: DROP DATABASE ROLE "DB"."READER"
+  statements: DROP DATABASE ROLE "DB"."READER"
 - case: another one of its name stays
   spec: {databaseName: DB, name: READER}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {name: READER, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []

@@ -21,59 +21,59 @@
   create: GRANT DATABASE ROLE "DB"."READER" TO DATABASE ROLE "DB"."WRITER"
 - case: what is granted takes nothing more
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: ours
-  asks: SHOW GRANTS TO ROLE "ANALYST"
+  claim: owned
+  query: SHOW GRANTS TO ROLE "ANALYST"
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB.READER}
-  sends: []
+  statements: []
 - case: a role of another database is another role
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB2.READER}
-  sends: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
+  statements: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
 - case: to own a role isn't to have it
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: OWNERSHIP, granted_on: DATABASE_ROLE, name: DB.READER}
-  sends: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
+  statements: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
 - case: a schema of the role's name isn't the role
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: USAGE, granted_on: SCHEMA, name: DB.READER}
-  sends: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
+  statements: GRANT DATABASE ROLE "DB"."READER" TO ROLE "ANALYST"
 - case: what somebody granted before is left alone
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB.READER}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: a GRANT whose answer was lost isn't sent again
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB.READER}
-  sends: []
+  statements: []
 - case: a revoke by hand is only told where drift is not to be corrected
   spec: {databaseRole: DB.READER, toRole: ANALYST, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows: []
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: ours is revoked with its resource
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB.READER}
-  sends: REVOKE DATABASE ROLE "DB"."READER" FROM ROLE "ANALYST"
+  statements: REVOKE DATABASE ROLE "DB"."READER" FROM ROLE "ANALYST"
 - case: what somebody has revoked and granted anew stays
   spec: {databaseRole: DB.READER, toRole: ANALYST}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {privilege: USAGE, granted_on: DATABASE_ROLE, name: DB.READER}
-  sends: []
+  statements: []

@@ -73,11 +73,11 @@
 - case: an external stage can be adopted
   spec: {name: S, databaseName: DB, schemaName: SC, url: 's3://b/p/'}
   adopt: {type: EXTERNAL}
-  refused: null
+  adoption_error: null
 - case: an internal one can't
   spec: {name: S, databaseName: DB, schemaName: SC, url: 's3://b/p/'}
   adopt: {type: INTERNAL}
-  refused: "it is a stage of type INTERNAL: use another name, or declare an InternalStage"
+  adoption_error: "it is a stage of type INTERNAL: use another name, or declare an InternalStage"
 - case: hostile names and values stay one statement
   spec: {databaseName: 'd"', schemaName: 's.t', name: 'x"; DROP SCHEMA "Y', url: "s3://b/';--", storageIntegration: 'a" b'}
   create: CREATE STAGE "d"""."s.t"."x""; DROP SCHEMA ""Y" URL = 's3://b/'';--' STORAGE_INTEGRATION = "a"" b"

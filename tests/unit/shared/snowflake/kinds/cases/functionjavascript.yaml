@@ -59,16 +59,16 @@
   show: {name: F, arguments: F() RETURN FLOAT, description: user-defined function, is_secure: 'N'}
   details: {describe: &one [{property: signature, value: ()}, {property: returns, value: FLOAT}, {property: null handling, value: CALLED ON NULL INPUT}, {property: volatility, value: VOLATILE}, {property: body, value: return 1;}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS FLOAT LANGUAGE JAVASCRIPT AS $$  return 1;$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS FLOAT LANGUAGE JAVASCRIPT AS $$  return 1;$$
 - case: a comment changes with it
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, comment: c, secure: true, body: return 2;}
   tracked: [returns, body]
   show: {name: F, arguments: F() RETURN FLOAT, description: user-defined function, is_secure: 'N'}
   details: {describe: *one}
   update: ["ALTER FUNCTION \"DB\".\"SC\".\"F\"() SET COMMENT = 'c'", ALTER FUNCTION "DB"."SC"."F"() SET SECURE]
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS FLOAT LANGUAGE JAVASCRIPT COMMENT = 'c' AS $$return 2;$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS FLOAT LANGUAGE JAVASCRIPT COMMENT = 'c' AS $$return 2;$$
 - case: a level is set and another one reset
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, logLevel: DEBUG, body: return 1;}
   tracked: [logLevel, traceLevel]
@@ -78,8 +78,8 @@
 - case: a function in another language is left alone
   spec: *body
   adopt: {name: F, language: SQL}
-  refused: its language is SQL, not JAVASCRIPT
+  adoption_error: its language is SQL, not JAVASCRIPT
 - case: one in JavaScript is taken over
   spec: *body
   adopt: {name: F, language: JAVASCRIPT, is_external_function: 'N'}
-  refused: null
+  adoption_error: null

@@ -59,39 +59,39 @@
   show: {name: F, arguments: F() RETURN NUMBER, description: null, is_secure: 'N', is_aggregate: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: 'NUMBER(38,0)'}, {property: null handling, value: CALLED ON NULL INPUT}, {property: volatility, value: VOLATILE}, {property: body, value: h = 1}, {property: imports, value: '[@DB.SC.S/a.py,@DB.SC.S/b.py]'}, {property: handler, value: h}, {property: runtime_version, value: '3.11'}, {property: packages, value: "['numpy','pandas']"}]}
   update: []
-  left: {runtimeVersion: REDEFINE, imports: REDEFINE, packages: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' IMPORTS = ('@DB.SC.S/a.py') PACKAGES = ('numpy') HANDLER = 'h' AS $$h = 1$$
+  skipped_diffs: {runtimeVersion: CREATE_OR_ALTER, imports: CREATE_OR_ALTER, packages: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' IMPORTS = ('@DB.SC.S/a.py') PACKAGES = ('numpy') HANDLER = 'h' AS $$h = 1$$
 - case: packages and imports that left the spec are left out
   spec: &plain {databaseName: DB, schemaName: SC, name: F, returns: INT, runtimeVersion: '3.12', handler: h, body: h = 1}
   tracked: [returns, runtimeVersion, packages, imports, handler, body]
   show: {name: F, arguments: F() RETURN NUMBER, description: null, is_secure: 'N', is_aggregate: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: 'NUMBER(38,0)'}, {property: null handling, value: CALLED ON NULL INPUT}, {property: volatility, value: VOLATILE}, {property: body, value: h = 1}, {property: imports, value: '[@DB.SC.S/a.py]'}, {property: handler, value: h}, {property: runtime_version, value: '3.12'}, {property: packages, value: "['numpy']"}]}
   update: []
-  left: {imports: REDEFINE, packages: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'h' AS $$h = 1$$
+  skipped_diffs: {imports: CREATE_OR_ALTER, packages: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'h' AS $$h = 1$$
 - case: packages that the spec leaves alone are not lost to another body
   spec: *plain
   tracked: [returns, runtimeVersion, handler, body]
   show: {name: F, arguments: F() RETURN NUMBER, description: null, is_secure: 'N', is_aggregate: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: 'NUMBER(38,0)'}, {property: null handling, value: CALLED ON NULL INPUT}, {property: volatility, value: VOLATILE}, {property: body, value: h = 2}, {property: imports, value: '[]'}, {property: handler, value: h}, {property: runtime_version, value: '3.12'}, {property: packages, value: "['numpy']"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: null
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: null
 - case: another body where nothing else is set
   spec: *plain
   tracked: [returns, runtimeVersion, handler, body]
   show: {name: F, arguments: F() RETURN NUMBER, description: null, is_secure: 'N', is_aggregate: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: 'NUMBER(38,0)'}, {property: null handling, value: CALLED ON NULL INPUT}, {property: volatility, value: VOLATILE}, {property: body, value: "h  = 1"}, {property: imports, value: '[]'}, {property: handler, value: h}, {property: runtime_version, value: '3.12'}, {property: packages, value: '[]'}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'h' AS $$h = 1$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' HANDLER = 'h' AS $$h = 1$$
 - case: a pinned version is compared, one that isn't is Snowflake's choice
   spec: {databaseName: DB, schemaName: SC, name: F, returns: INT, runtimeVersion: '3.12', packages: [numpy, 'pandas==2.2.3'], handler: h, body: h = 1}
   tracked: [packages]
   show: {name: F, arguments: F() RETURN NUMBER}
   details: {describe: [{property: packages, value: "['numpy==2.0','pandas==2.2.2']"}]}
   update: []
-  left: {packages: REDEFINE}
+  skipped_diffs: {packages: CREATE_OR_ALTER}
 - case: another handler is another function
   spec: *plain
   tracked: [handler]
@@ -114,7 +114,7 @@
 - case: a function in another language is left alone
   spec: *plain
   adopt: {name: F, language: JAVA}
-  refused: its language is JAVA, not PYTHON
+  adoption_error: its language is JAVA, not PYTHON
 - case: Snowpark is the first of the packages, and there once
   spec: {databaseName: DB, schemaName: SC, name: F, returns: INT, runtimeVersion: '3.12', handler: h, body: pass, snowparkPackage: snowflake-snowpark-python==1.14.0, packages: [numpy, snowflake-snowpark-python]}
   create: CREATE FUNCTION "DB"."SC"."F" () RETURNS NUMBER(38,0) LANGUAGE PYTHON RUNTIME_VERSION = '3.12' PACKAGES = ('snowflake-snowpark-python==1.14.0', 'numpy') HANDLER = 'h' AS $$pass$$

@@ -78,16 +78,16 @@
   show: {name: F, arguments: F() RETURN VARCHAR, description: user-defined function, is_secure: 'N', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: body, value: "'A'"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS VARCHAR AS $$'a'$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS VARCHAR AS $$'a'$$
 - case: so is one with a blank more in a literal
   spec: {databaseName: DB, schemaName: SC, name: F, returns: VARCHAR, body: "'a b'"}
   tracked: [returns, body]
   show: {name: F, arguments: F() RETURN VARCHAR, description: user-defined function, is_secure: 'N', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: body, value: "'a  b'"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS VARCHAR AS $$'a b'$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS VARCHAR AS $$'a b'$$
 - case: another return type, with all that is set
   spec: {databaseName: DB, schemaName: SC, name: F, returns: VARCHAR(100), returnsNotNull: false, secure: true, comment: c, logLevel: INFO, volatility: IMMUTABLE, body: "'a'"}
   tracked: [returns, returnsNotNull, secure, comment, logLevel, body]
@@ -95,16 +95,16 @@
   parameters: {LOG_LEVEL: [INFO, FUNCTION], TRACE_LEVEL: ['OFF', '']}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR(10) NOT NULL}, {property: body, value: "'a'"}]}
   update: []
-  left: {returns: REDEFINE, returnsNotNull: REDEFINE}
-  redefine: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR(100) IMMUTABLE COMMENT = 'c' LOG_LEVEL = 'INFO' AS $$'a'$$
+  skipped_diffs: {returns: CREATE_OR_ALTER, returnsNotNull: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR(100) IMMUTABLE COMMENT = 'c' LOG_LEVEL = 'INFO' AS $$'a'$$
 - case: a comment that the spec leaves alone is not lost to another body
   spec: *body
   tracked: [returns, body]
   show: {name: F, arguments: F() RETURN VARCHAR, description: theirs, is_secure: 'N', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: body, value: "'A'"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: null
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: null
 - case: nor is a level that somebody has set
   spec: *body
   tracked: [returns, body]
@@ -112,24 +112,24 @@
   parameters: {TRACE_LEVEL: [ALWAYS, FUNCTION]}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: body, value: "'A'"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: null
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: null
 - case: nor is a secure function bared
   spec: *body
   tracked: [returns, body]
   show: {name: F, arguments: F() RETURN VARCHAR, description: user-defined function, is_secure: 'Y', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: body, value: "'A'"}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: null
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: null
 - case: a table of other columns
   spec: {databaseName: DB, schemaName: SC, name: F, returns: 'TABLE (ID NUMBER, N VARCHAR(10))', body: SELECT 1}
   tracked: [returns, body]
   show: {name: F, arguments: 'F() RETURN TABLE (ID NUMBER, N VARCHAR)', description: null, is_secure: 'N', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: 'TABLE (ID NUMBER(38,0), M VARCHAR(10))'}, {property: body, value: SELECT 1}]}
   update: []
-  left: {returns: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS TABLE ("ID" NUMBER(38,0), "N" VARCHAR(10)) AS $$SELECT 1$$
+  skipped_diffs: {returns: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS TABLE ("ID" NUMBER(38,0), "N" VARCHAR(10)) AS $$SELECT 1$$
 - case: a table with the same columns
   spec: {databaseName: DB, schemaName: SC, name: F, returns: 'TABLE (ID INT, "my col" VARCHAR)', body: SELECT 1}
   tracked: [returns, body]
@@ -158,8 +158,8 @@
   show: {name: F, arguments: F() RETURN FLOAT, description: null, is_secure: 'N', is_memoizable: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: FLOAT NOT NULL}, {property: body, value: '1'}]}
   update: []
-  left: {returnsNotNull: REDEFINE}
-  redefine: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS FLOAT AS $$1$$
+  skipped_diffs: {returnsNotNull: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER FUNCTION "DB"."SC"."F" () RETURNS FLOAT AS $$1$$
 - case: another name of an argument is another function
   spec: {databaseName: DB, schemaName: SC, name: F, arguments: [{name: Y, type: FLOAT}], returns: FLOAT, body: '1'}
   tracked: [arguments]
@@ -195,16 +195,16 @@
 - case: a function in another language is left alone
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, body: '1'}
   adopt: {name: F, language: PYTHON}
-  refused: its language is PYTHON, not SQL
+  adoption_error: its language is PYTHON, not SQL
 - case: so is an external one
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, body: '1'}
   adopt: {name: F, language: EXTERNAL, is_external_function: 'Y'}
-  refused: it is an external function
+  adoption_error: it is an external function
 - case: and one that measures data
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, body: '1'}
   adopt: {name: F, language: SQL, is_external_function: 'N', is_data_metric: 'Y'}
-  refused: it is a data metric function
+  adoption_error: it is a data metric function
 - case: a SQL function is taken over
   spec: {databaseName: DB, schemaName: SC, name: F, returns: FLOAT, body: '1'}
   adopt: {name: F, language: SQL, is_external_function: 'N', is_data_metric: 'N'}
-  refused: null
+  adoption_error: null

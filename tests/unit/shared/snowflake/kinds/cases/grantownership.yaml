@@ -73,27 +73,27 @@
   create: GRANT OWNERSHIP ON TABLE "DB"."S"."t"" TO ROLE x" TO ROLE "r""; --"
 - case: all tables of a schema
   spec: {all: {objectTypePlural: TABLES, inSchema: DB.S}, accountRole: R, currentGrantsBehavior: COPY}
-  asks: SHOW TABLES IN SCHEMA "DB"."S"
+  query: SHOW TABLES IN SCHEMA "DB"."S"
   objects:
     - {name: T}
   create: GRANT OWNERSHIP ON TABLE "DB"."S"."T" TO ROLE "R" COPY CURRENT GRANTS
 - case: what our own role owns is given away
   spec: {objectType: DATABASE, objectName: DB, accountRole: R}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: OWNERSHIP, granted_to: ROLE, grantee_name: FREEHOLD}
-  sends: GRANT OWNERSHIP ON DATABASE "DB" TO ROLE "R"
+  statements: GRANT OWNERSHIP ON DATABASE "DB" TO ROLE "R"
 - case: what another role owns isn't taken from it
   spec: {objectType: DATABASE, objectName: DB, accountRole: R}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: OWNERSHIP, granted_to: ROLE, grantee_name: SYSADMIN}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: the owner stays when the resource goes
   spec: {objectType: DATABASE, objectName: DB, accountRole: R}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: OWNERSHIP, granted_to: ROLE, grantee_name: R}
-  sends: []
+  statements: []

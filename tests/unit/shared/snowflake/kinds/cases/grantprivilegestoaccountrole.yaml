@@ -74,66 +74,66 @@
   create: GRANT USAGE ON FUNCTION "DB"."S"."F"(NUMBER, VARCHAR) TO ROLE "R"
 - case: what is granted takes nothing more
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: ours
-  asks: SHOW FUTURE GRANTS IN SCHEMA "DB"."S"
+  claim: owned
+  query: SHOW FUTURE GRANTS IN SCHEMA "DB"."S"
   rows:
     - {privilege: SELECT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: views to come are no tables to come
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: SELECT, grant_on: VIEW, grant_to: ROLE, grantee_name: R}
-  sends: GRANT SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" TO ROLE "R"
+  statements: GRANT SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" TO ROLE "R"
 - case: another privilege doesn't count
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: INSERT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  sends: GRANT SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" TO ROLE "R"
+  statements: GRANT SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" TO ROLE "R"
 - case: what somebody granted before is left alone
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: SELECT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: a GRANT whose answer was lost isn't sent again
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {privilege: SELECT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: a revoke by hand is only told where drift is not to be corrected
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows: []
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: ours is revoked with its resource
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: SELECT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  sends: REVOKE SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" FROM ROLE "R"
+  statements: REVOKE SELECT ON FUTURE TABLES IN SCHEMA "DB"."S" FROM ROLE "R"
 - case: what somebody has revoked and granted anew stays
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {future: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {privilege: SELECT, grant_on: TABLE, grant_to: ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: imported privileges are shown as USAGE, and revoked by their own name
   spec: {accountRole: R, privileges: [IMPORTED PRIVILEGES], onAccountObject: {objectType: DATABASE, objectName: SNOWFLAKE}}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: USAGE, granted_on: APPLICATION, granted_to: ROLE, grantee_name: R}
-  sends: REVOKE IMPORTED PRIVILEGES ON DATABASE "SNOWFLAKE" FROM ROLE "R"
+  statements: REVOKE IMPORTED PRIVILEGES ON DATABASE "SNOWFLAKE" FROM ROLE "R"
 - case: all privileges on all views of a database, but Snowflake's own and the materialized ones
   spec: {accountRole: R, allPrivileges: true, onSchemaObject: {all: {objectTypePlural: VIEWS, inDatabase: DB}}}
-  asks: SHOW VIEWS IN DATABASE "DB"
+  query: SHOW VIEWS IN DATABASE "DB"
   objects:
     - {name: TABLES, schema_name: INFORMATION_SCHEMA}
     - {name: M, schema_name: S, is_materialized: 'true'}
@@ -153,7 +153,7 @@
     - GRANT VIEW EXPANDED QUERY PROFILE ON VIEW "DB"."S"."V" TO ROLE "R"
 - case: all tables are no dynamic, event or external ones, and hostile names stay names
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {all: {objectTypePlural: TABLES, inSchema: DB.S}}}
-  asks: SHOW TABLES IN SCHEMA "DB"."S"
+  query: SHOW TABLES IN SCHEMA "DB"."S"
   objects:
     - {name: D, is_dynamic: Y}
     - {name: E, is_event: Y}
@@ -163,7 +163,7 @@
   drop: REVOKE SELECT ON TABLE "DB"."S"."t"" TO ROLE x" FROM ROLE "R"
 - case: of all stages each gets what its sort has
   spec: {accountRole: R, privileges: [READ, USAGE], onSchemaObject: {all: {objectTypePlural: STAGES, inSchema: DB.S}}}
-  asks: SHOW STAGES IN SCHEMA "DB"."S"
+  query: SHOW STAGES IN SCHEMA "DB"."S"
   objects:
     - {name: E, type: EXTERNAL}
     - {name: I, type: INTERNAL NO CSE}
@@ -172,20 +172,20 @@
     - GRANT USAGE ON STAGE "DB"."S"."E" TO ROLE "R"
 - case: all procedures but Snowflake's own
   spec: {accountRole: R, privileges: [USAGE], onSchemaObject: {all: {objectTypePlural: PROCEDURES, inDatabase: DB}}}
-  asks: SHOW PROCEDURES IN DATABASE "DB"
+  query: SHOW PROCEDURES IN DATABASE "DB"
   objects:
     - {name: SYSTEM$WAIT, schema_name: '', is_builtin: Y}
     - {name: P, schema_name: S, is_builtin: N, arguments: 'P(DEFAULT VARCHAR(10)) RETURN TABLE (N NUMBER)'}
   create: GRANT USAGE ON PROCEDURE "DB"."S"."P"(VARCHAR) TO ROLE "R"
 - case: an inherited grant of the database isn't that of its schema
   spec: &inherited {accountRole: R, privileges: [SELECT], onSchemaObject: {inherited: {objectTypePlural: TABLES, inDatabase: DB}}}
-  claim: without evidence
-  asks: SHOW GRANTS TO ROLE "R"
+  claim: no ownership proof
+  query: SHOW GRANTS TO ROLE "R"
   rows: [&handed_down {privilege: SELECT, granted_on: TABLE, name: '', is_inherited: 'true', inherited_from: SCHEMA, inherited_from_database: DB, inherited_from_schema: S}]
-  sends: [GRANT INHERITED SELECT ON ALL TABLES IN DATABASE "DB" TO ROLE "R"]
+  statements: [GRANT INHERITED SELECT ON ALL TABLES IN DATABASE "DB" TO ROLE "R"]
 - case: our inherited grant is taken back as one
   spec: *inherited
-  claim: ours
+  claim: owned
   deleted: true
   rows: [{<<: *handed_down, inherited_from: DATABASE, inherited_from_schema: ''}]
-  sends: [REVOKE INHERITED SELECT ON ALL TABLES IN DATABASE "DB" FROM ROLE "R"]
+  statements: [REVOKE INHERITED SELECT ON ALL TABLES IN DATABASE "DB" FROM ROLE "R"]

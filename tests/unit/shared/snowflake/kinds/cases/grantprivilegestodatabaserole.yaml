@@ -46,70 +46,70 @@
   create: GRANT USAGE ON FUTURE SCHEMAS IN DATABASE "DB" TO DATABASE ROLE "DB"."R"
 - case: on all schemas
   spec: {databaseRole: DB.R, privileges: [USAGE], onSchema: {allSchemasInDatabase: DB}}
-  asks: SHOW SCHEMAS IN DATABASE "DB"
+  query: SHOW SCHEMAS IN DATABASE "DB"
   objects:
     - {name: INFORMATION_SCHEMA}
     - {name: S}
   create: GRANT USAGE ON SCHEMA "DB"."S" TO DATABASE ROLE "DB"."R"
 - case: what is granted takes nothing more
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: ours
-  asks: SHOW GRANTS ON VIEW "DB"."S"."V"
+  claim: owned
+  query: SHOW GRANTS ON VIEW "DB"."S"."V"
   rows:
     - {privilege: SELECT, granted_to: DATABASE_ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: an account role of the same name is another grantee
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: SELECT, granted_to: ROLE, grantee_name: R}
-  sends: GRANT SELECT ON VIEW "DB"."S"."V" TO DATABASE ROLE "DB"."R"
+  statements: GRANT SELECT ON VIEW "DB"."S"."V" TO DATABASE ROLE "DB"."R"
 - case: what somebody granted before is left alone
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: SELECT, granted_to: DATABASE_ROLE, grantee_name: R}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: a GRANT whose answer was lost isn't sent again
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {privilege: SELECT, granted_to: DATABASE_ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: a revoke by hand is only told where drift is not to be corrected
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows: []
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: ours is revoked with its resource
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: SELECT, granted_to: DATABASE_ROLE, grantee_name: R}
-  sends: REVOKE SELECT ON VIEW "DB"."S"."V" FROM DATABASE ROLE "DB"."R"
+  statements: REVOKE SELECT ON VIEW "DB"."S"."V" FROM DATABASE ROLE "DB"."R"
 - case: what somebody has revoked and granted anew stays
   spec: {databaseRole: DB.R, privileges: [SELECT], onSchemaObject: {objectType: VIEW, objectName: DB.S.V}}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {privilege: SELECT, granted_to: DATABASE_ROLE, grantee_name: R}
-  sends: []
+  statements: []
 - case: a class may be printed by its short name
   spec: {databaseRole: DB.R, privileges: [CREATE SNOWFLAKE.ML.FORECAST], onSchema: {schemaName: DB.S}}
-  claim: ours
+  claim: owned
   rows: [{privilege: CREATE FORECAST, granted_to: DATABASE_ROLE, grantee_name: R}]
-  sends: []
+  statements: []
 - case: a class may be printed by its full name
   spec: {databaseRole: DB.R, privileges: [CREATE SNOWFLAKE.ML.FORECAST], onSchema: {schemaName: DB.S}}
-  claim: ours
+  claim: owned
   rows: [{privilege: CREATE SNOWFLAKE.ML.FORECAST, granted_to: DATABASE_ROLE, grantee_name: R}]
-  sends: []
+  statements: []
 - case: the privilege of another class isn't revoked
   spec: {databaseRole: DB.R, privileges: [CREATE SNOWFLAKE.ML.FORECAST], onSchema: {schemaName: DB.S}}
-  claim: ours
+  claim: owned
   rows: [{privilege: CREATE ANOMALY_DETECTION, granted_to: DATABASE_ROLE, grantee_name: R}]
   deleted: true
-  sends: []
+  statements: []

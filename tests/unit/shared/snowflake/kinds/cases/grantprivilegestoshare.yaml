@@ -42,7 +42,7 @@
   drop: REVOKE SELECT ON TABLE "DB"."S"."t"" TO SHARE x" FROM SHARE "s""; --"
 - case: all tables of a schema
   spec: {privileges: [SELECT], onAllTablesInSchema: DB.S, share: S}
-  asks: SHOW TABLES IN SCHEMA "DB"."S"
+  query: SHOW TABLES IN SCHEMA "DB"."S"
   objects:
     - {name: A}
     - {name: B}
@@ -51,47 +51,47 @@
     - GRANT SELECT ON TABLE "DB"."S"."B" TO SHARE "S"
 - case: what is granted takes nothing more
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: ours
-  asks: SHOW GRANTS TO SHARE "S"
+  claim: owned
+  query: SHOW GRANTS TO SHARE "S"
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.T, granted_to: SHARE, grantee_name: ACME.S}
-  sends: []
+  statements: []
 - case: another table in the share doesn't count
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: ours
+  claim: owned
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.U, granted_to: SHARE, grantee_name: ACME.S}
-  sends: GRANT SELECT ON TABLE "DB"."S"."T" TO SHARE "S"
+  statements: GRANT SELECT ON TABLE "DB"."S"."T" TO SHARE "S"
 - case: what somebody granted before is left alone
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.T, granted_to: SHARE, grantee_name: ACME.S}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: a GRANT whose answer was lost isn't sent again
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.T, granted_to: SHARE, grantee_name: ACME.S}
-  sends: []
+  statements: []
 - case: a revoke by hand is only told where drift is not to be corrected
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows: []
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: ours is revoked with its resource
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.T, granted_to: SHARE, grantee_name: ACME.S}
-  sends: REVOKE SELECT ON TABLE "DB"."S"."T" FROM SHARE "S"
+  statements: REVOKE SELECT ON TABLE "DB"."S"."T" FROM SHARE "S"
 - case: what somebody has revoked and granted anew stays
   spec: {privileges: [SELECT], onTable: DB.S.T, share: S}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {privilege: SELECT, granted_on: ICEBERG_TABLE, name: DB.S.T, granted_to: SHARE, grantee_name: ACME.S}
-  sends: []
+  statements: []

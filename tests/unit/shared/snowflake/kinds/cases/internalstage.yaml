@@ -124,20 +124,20 @@
 - case: an internal stage can be adopted
   spec: {name: S, databaseName: DB, schemaName: SC}
   adopt: {type: INTERNAL NO CSE}
-  refused: null
+  adoption_error: null
 - case: another kind of stage can't
   spec: {name: S, databaseName: DB, schemaName: SC}
   adopt: {type: EXTERNAL}
-  refused: "it is a stage of type EXTERNAL: use another name, or declare an ExternalStage"
+  adoption_error: "it is a stage of type EXTERNAL: use another name, or declare an ExternalStage"
 - case: nor can a temporary one
   spec: {name: S, databaseName: DB, schemaName: SC}
   adopt: {type: INTERNAL TEMPORARY}
-  refused: "it is a stage of type INTERNAL TEMPORARY: use another name, or declare an ExternalStage"
+  adoption_error: "it is a stage of type INTERNAL TEMPORARY: use another name, or declare an ExternalStage"
 - case: its files keep it from being dropped
   spec: {name: S, databaseName: DB, schemaName: SC}
-  content:
+  blocker_queries:
     LIST @"DB"."SC"."S": [{name: s/a.csv, size: 3}, {name: s/b/c.csv, size: 0}]
-  keeps: [s/a.csv, s/b/c.csv]
+  drop_blockers: [s/a.csv, s/b/c.csv]
 - case: hostile names stay one statement
   spec: {databaseName: 'd"', schemaName: 's.t', name: 'x"; DROP SCHEMA "Y', fileFormat: {options: {type: CSV, fieldDelimiter: "')"}}}
   create: CREATE STAGE "d"""."s.t"."x""; DROP SCHEMA ""Y" FILE_FORMAT = (TYPE = CSV FIELD_DELIMITER = ''')')

@@ -100,11 +100,11 @@
 - case: any policy can be adopted
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
   adopt: {name: MP, kind: MASKING_POLICY}
-  refused: null
+  adoption_error: null
 - case: what it is set on keeps it
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
-  content:
+  blocker_queries:
     SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => '"DB"."S"."MP"')):
       - {ref_database_name: DB, ref_schema_name: S, ref_entity_name: T, ref_entity_domain: TABLE, ref_column_name: c}
       - {ref_database_name: DB, ref_schema_name: S, ref_entity_name: PII, ref_entity_domain: TAG, ref_column_name: null}
-  keeps: ['column "c" of table "DB"."S"."T"', 'tag "DB"."S"."PII"']
+  drop_blockers: ['column "c" of table "DB"."S"."T"', 'tag "DB"."S"."PII"']

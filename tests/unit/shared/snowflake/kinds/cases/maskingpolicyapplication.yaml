@@ -57,42 +57,42 @@
   update: []
 - case: the policy of another column doesn't count
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C}
-  claim: without evidence
-  asks: DESCRIBE TABLE "DB"."S"."T"
+  claim: no ownership proof
+  query: DESCRIBE TABLE "DB"."S"."T"
   rows:
     - {name: D, policy name: DB.S.MP}
-  sends: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" SET MASKING POLICY "DB"."S"."MP"
+  statements: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" SET MASKING POLICY "DB"."S"."MP"
 - case: a stranger's is left alone
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {name: C, policy name: DB.S.THEIRS}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: and replaced where it is adopted
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C, managementPolicies: {adoptionPolicy: adopt}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {name: C, policy name: DB.S.THEIRS}
-  sends: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" SET MASKING POLICY "DB"."S"."MP" FORCE
+  statements: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" SET MASKING POLICY "DB"."S"."MP" FORCE
 - case: what a stranger has put in the place of ours stays
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C}
-  claim: ours
+  claim: owned
   rows:
     - {name: C, policy name: DB.S.THEIRS}
-  stops: Replaced
-  sends: []
+  blocked_reason: Replaced
+  statements: []
 - case: also when the resource goes
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {name: C, policy name: DB.S.THEIRS}
-  sends: []
+  statements: []
 - case: ours goes with the resource
   spec: {policyName: DB.S.MP, tableName: DB.S.T, columnName: C}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {name: C, policy name: DB.S.MP}
-  sends: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" UNSET MASKING POLICY
+  statements: ALTER TABLE "DB"."S"."T" ALTER COLUMN "C" UNSET MASKING POLICY

@@ -33,42 +33,42 @@
   update: [ALTER ACCOUNT SET NETWORK_POLICY = "OTHER"]
 - case: what a user inherits from the account isn't attached to it
   spec: {policyName: NP, targetType: USER, targetName: BOB}
-  claim: without evidence
-  asks: SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN USER "BOB"
+  claim: no ownership proof
+  query: SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN USER "BOB"
   rows:
     - {key: NETWORK_POLICY, value: NP, level: ACCOUNT}
-  sends: ALTER USER "BOB" SET NETWORK_POLICY = "NP"
+  statements: ALTER USER "BOB" SET NETWORK_POLICY = "NP"
 - case: a stranger's is left alone
   spec: {policyName: NP, targetType: USER, targetName: BOB}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {key: NETWORK_POLICY, value: THEIRS, level: USER}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: and replaced where it is adopted
   spec: {policyName: NP, targetType: USER, targetName: BOB, managementPolicies: {adoptionPolicy: adopt}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {key: NETWORK_POLICY, value: THEIRS, level: USER}
-  sends: ALTER USER "BOB" SET NETWORK_POLICY = "NP"
+  statements: ALTER USER "BOB" SET NETWORK_POLICY = "NP"
 - case: what a stranger has put in the place of ours stays
   spec: {policyName: NP, targetType: USER, targetName: BOB}
-  claim: ours
+  claim: owned
   rows:
     - {key: NETWORK_POLICY, value: THEIRS, level: USER}
-  stops: Replaced
-  sends: []
+  blocked_reason: Replaced
+  statements: []
 - case: also when the resource goes
   spec: {policyName: NP, targetType: USER, targetName: BOB}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {key: NETWORK_POLICY, value: THEIRS, level: USER}
-  sends: []
+  statements: []
 - case: ours goes with the resource
   spec: {policyName: NP, targetType: USER, targetName: BOB}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {key: NETWORK_POLICY, value: NP, level: USER}
-  sends: ALTER USER "BOB" UNSET NETWORK_POLICY
+  statements: ALTER USER "BOB" UNSET NETWORK_POLICY

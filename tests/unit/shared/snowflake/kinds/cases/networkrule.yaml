@@ -64,8 +64,8 @@
   create: CREATE NETWORK RULE "DB"."S"."R9" TYPE = COMPUTE_POOL VALUE_LIST = ('POOL') MODE = INGRESS
 - case: a removed comment is unset
   spec: {databaseName: DB, schemaName: S, name: R1, type: IPV4, mode: INGRESS, valueList: [10.0.0.0/8]}
-  last: {comment: c}
-  claim: ours
+  last_applied: {comment: c}
+  claim: owned
   rows:
     - {name: R1, comment: c}
-  sends: ALTER NETWORK RULE "DB"."S"."R1" UNSET COMMENT
+  statements: ALTER NETWORK RULE "DB"."S"."R1" UNSET COMMENT

@@ -56,32 +56,32 @@
   show: {name: P, arguments: P() RETURN VARCHAR, description: null, is_secure: 'N'}
   details: {describe: &told [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: language, value: SQL}, {property: execute as, value: OWNER}, {property: body, value: BEGIN RETURN 1; END}]}
   update: [ALTER PROCEDURE "DB"."SC"."P"() EXECUTE AS CALLER]
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL EXECUTE AS CALLER AS $$BEGIN RETURN 2; END$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL EXECUTE AS CALLER AS $$BEGIN RETURN 2; END$$
 - case: a block that differs in the case of a literal alone
   spec: {databaseName: DB, schemaName: SC, name: P, returns: VARCHAR, body: BEGIN RETURN 'a'; END}
   tracked: [returns, body]
   show: {name: P, arguments: P() RETURN VARCHAR, description: null, is_secure: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: execute as, value: OWNER}, {property: body, value: BEGIN RETURN 'A'; END}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: CREATE OR ALTER PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL AS $$BEGIN RETURN 'a'; END$$
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL AS $$BEGIN RETURN 'a'; END$$
 - case: the rights of callers that the spec leaves alone are not lost to another block
   spec: {databaseName: DB, schemaName: SC, name: P, returns: VARCHAR, body: BEGIN RETURN 2; END}
   tracked: [returns, body]
   show: {name: P, arguments: P() RETURN VARCHAR, description: null, is_secure: 'N'}
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR}, {property: execute as, value: CALLER}, {property: body, value: BEGIN RETURN 1; END}]}
   update: []
-  left: {body: REDEFINE}
-  redefine: null
+  skipped_diffs: {body: CREATE_OR_ALTER}
+  create_or_alter: null
 - case: secure is switched on with the whole, since no ALTER does
   spec: {databaseName: DB, schemaName: SC, name: P, returns: VARCHAR, secure: true, body: BEGIN RETURN 1; END}
   tracked: [returns, body]
   show: {name: P, arguments: P() RETURN VARCHAR, description: null, is_secure: 'N'}
   details: {describe: *told}
   update: []
-  left: {secure: REDEFINE}
-  redefine: CREATE OR ALTER SECURE PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL AS $$BEGIN RETURN 1; END$$
+  skipped_diffs: {secure: CREATE_OR_ALTER}
+  create_or_alter: CREATE OR ALTER SECURE PROCEDURE "DB"."SC"."P" () RETURNS VARCHAR LANGUAGE SQL AS $$BEGIN RETURN 1; END$$
 - case: another name of an argument is another procedure
   spec: {databaseName: DB, schemaName: SC, name: P, arguments: [{name: B, type: INT}], returns: VARCHAR, body: BEGIN RETURN 1; END}
   tracked: [arguments]
@@ -100,7 +100,7 @@
 - case: one whose language nobody has asked for is taken over
   spec: *plain
   adopt: {name: P}
-  refused: null
+  adoption_error: null
 - case: automatic events go back to OFF by UNSET
   spec: {databaseName: DB, schemaName: SC, name: P, returns: INT, body: BEGIN RETURN 1; END, autoEventLogging: 'OFF'}
   show: {name: P}

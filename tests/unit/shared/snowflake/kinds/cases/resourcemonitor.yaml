@@ -167,4 +167,4 @@
 - case: any monitor can be adopted
   spec: {name: RM}
   adopt: {name: RM, level: ACCOUNT}
-  refused: null
+  adoption_error: null

@@ -80,7 +80,7 @@
   create: CREATE ROW ACCESS POLICY "d"""."s.t"."x""; --" AS ("a"" INT) --" NUMBER(38,0)) RETURNS BOOLEAN -> TRUE COMMENT = 'it''s \\; --'
 - case: what it is set on keeps it
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: A > 1}
-  content:
+  blocker_queries:
     SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => '"DB"."S"."RAP"')):
       - {ref_database_name: DB, ref_schema_name: S, ref_entity_name: V, ref_entity_domain: VIEW, ref_column_name: null}
-  keeps: ['view "DB"."S"."V"']
+  drop_blockers: ['view "DB"."S"."V"']

@@ -43,42 +43,42 @@
   update: []
 - case: a stranger's is left alone
   spec: {databaseName: DB, name: S}
-  claim: without evidence
-  asks: SHOW SCHEMAS LIKE 'S' IN DATABASE "DB"
+  claim: no ownership proof
+  query: SHOW SCHEMAS LIKE 'S' IN DATABASE "DB"
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: one that is adopted is made as declared
   spec: {databaseName: DB, name: S, comment: d, managementPolicies: {adoptionPolicy: adopt}}
-  claim: without evidence
+  claim: no ownership proof
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  sends: ALTER SCHEMA "DB"."S" SET COMMENT = 'd'
+  statements: ALTER SCHEMA "DB"."S" SET COMMENT = 'd'
 - case: drift is left where it is only to be detected
   spec: {databaseName: DB, name: S, comment: d, managementPolicies: {driftPolicy: detect-only}}
-  claim: ours
+  claim: owned
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []
 - case: what has left the spec is reset all the same
   spec: {databaseName: DB, name: S, managementPolicies: {driftPolicy: detect-only}}
-  last: {comment: c}
-  claim: ours
+  last_applied: {comment: c}
+  claim: owned
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  sends: ALTER SCHEMA "DB"."S" UNSET COMMENT
+  statements: ALTER SCHEMA "DB"."S" UNSET COMMENT
 - case: ours is dropped with its resource
   spec: {databaseName: DB, name: S}
-  claim: ours
+  claim: owned
   deleted: true
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  sends: DROP SCHEMA "DB"."S"
+  statements: DROP SCHEMA "DB"."S"
 - case: another one of its name stays
   spec: {databaseName: DB, name: S}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
-  sends: []
+  statements: []

@@ -111,7 +111,7 @@
 - case: what wasn't looked at isn't adopted
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   adopt: {name: DB, kind: STANDARD}
-  refused: it is no replica
+  adoption_error: it is no replica
 - case: another text in refresh has it refreshed
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, refresh: monday}
   tracked: [refresh]

@@ -53,22 +53,22 @@
   create: CREATE SEQUENCE "d"""."s.t"."x""; DROP SEQUENCE ""Y" COMMENT = 'it''s \\; --'
 - case: order is given up along with another comment
   spec: {databaseName: DB, schemaName: S, name: SQ, ordering: NOORDER, comment: d}
-  last: {ordering: ORDER, comment: c}
-  claim: ours
+  last_applied: {ordering: ORDER, comment: c}
+  claim: owned
   rows:
     - {name: SQ, ordered: Y, comment: c}
-  sends:
+  statements:
     - ALTER SEQUENCE "DB"."S"."SQ" SET COMMENT = 'd'
     - ALTER SEQUENCE "DB"."S"."SQ" SET NOORDER
 - case: one that has vanished isn't made anew, for it would count from the start
   spec: {databaseName: DB, schemaName: S, name: SQ}
-  claim: ours
+  claim: owned
   rows:
     - {name: sq}
-  stops: ExternalObjectMissing
-  sends: []
+  blocked_reason: ExternalObjectMissing
+  statements: []
 - case: unless the spec says so
   spec: {databaseName: DB, schemaName: S, name: SQ, managementPolicies: {missingPolicy: Recreate}}
-  claim: ours
+  claim: owned
   rows: []
-  sends: CREATE SEQUENCE "DB"."S"."SQ"
+  statements: CREATE SEQUENCE "DB"."S"."SQ"

@@ -12,7 +12,7 @@
   show: {database_name: '', to: '', comment: ''}
   tracked: []
   update: []
-  left: {accounts: TOLD}
+  skipped_diffs: {accounts: REPORT_ONLY}
 - case: accounts that are missing, in one statement
   spec: {name: S, accounts: [ORG.A2, org.a1]}
   show: {database_name: DB, to: '', comment: ''}
@@ -63,7 +63,7 @@
   show: {database_name: DB, to: '', comment: '', listing_global_name: GZ1}
   tracked: []
   update: []
-  left: {accounts: TOLD}
+  skipped_diffs: {accounts: REPORT_ONLY}
 - case: what may be in it is decided at its creation
   spec: {name: S, secureObjectsOnly: false}
   old: {name: S}
@@ -79,10 +79,10 @@
   update: []
 - case: whom a DROP would cut off
   spec: {name: S}
-  content:
+  blocker_queries:
     SHOW GRANTS OF SHARE "S":
       - {share: S, granted_to: ACCOUNT, grantee_name: ORG.A1}
-  keeps: [account ORG.A1]
+  drop_blockers: [account ORG.A1]
 - case: hostile names stay names
   spec: {name: 's"; DROP SHARE "x', comment: "it's"}
   create: CREATE SHARE "s""; DROP SHARE ""x" COMMENT = 'it''s'

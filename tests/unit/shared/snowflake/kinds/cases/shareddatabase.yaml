@@ -105,11 +105,11 @@
 - case: a database from a share can be adopted
   spec: {name: SHARED, fromShare: ORG.ACC1.S}
   adopt: {name: SHARED, kind: IMPORTED DATABASE, origin: ORG.ACC1.S}
-  refused: null
+  adoption_error: null
 - case: an ordinary database can't
   spec: {name: SHARED, fromShare: ORG.ACC1.S}
   adopt: {name: SHARED, kind: STANDARD, origin: ''}
-  refused: it isn't made from a share
+  adoption_error: it isn't made from a share
 - case: hostile names stay names
   spec: {name: 'd" FROM SHARE "x', fromShare: 'O.A."s"" COMMENT"'}
   create: CREATE DATABASE "d"" FROM SHARE ""x" FROM SHARE "O"."A"."s"" COMMENT"
@@ -120,4 +120,4 @@
 - case: an application isn't adopted, though it has an origin
   spec: {name: SHARED, fromListing: GZ1}
   adopt: {name: SHARED, kind: APPLICATION, origin: ORG.ACC1.S}
-  refused: it isn't made from a share
+  adoption_error: it isn't made from a share

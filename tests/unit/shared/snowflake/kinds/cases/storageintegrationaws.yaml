@@ -62,15 +62,15 @@
   create: CREATE STORAGE INTEGRATION "x""; DROP INTEGRATION ""Y" TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws-cn:iam::001234567890:role/team/o=k,+.@-_' ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/'');')
 - case: after a CREATE of unknown outcome one whose provider isn't told isn't taken for ours
   spec: {name: I, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/x', storageAllowedLocations: ['s3://a/']}
-  claim: of unknown outcome
+  claim: create outcome unknown
   rows:
     - {name: I, type: EXTERNAL_STAGE, category: STORAGE}
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []
 - case: another one of its name stays
   spec: {name: I, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/x', storageAllowedLocations: ['s3://a/']}
-  claim: of an earlier one
+  claim: owned previous instance
   deleted: true
   rows:
     - {name: I}
-  sends: []
+  statements: []

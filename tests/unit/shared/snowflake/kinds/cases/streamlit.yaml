@@ -158,5 +158,5 @@
   recreate: []
 - case: adopting
   adopt: {name: APP, title: null}
-  refused: null
+  adoption_error: null
   spec: {databaseName: DB, schemaName: SC, name: APP}

@@ -72,8 +72,8 @@
 - case: a stream on a table can be adopted
   spec: {name: ST, databaseName: DB, schemaName: SC, tableName: T}
   adopt: {name: ST, source_type: Table}
-  refused: null
+  adoption_error: null
 - case: and no other one
   spec: {name: ST, databaseName: DB, schemaName: SC, tableName: T}
   adopt: {name: ST, source_type: View}
-  refused: 'it is a stream on another kind of source: View'
+  adoption_error: 'it is a stream on another kind of source: View'

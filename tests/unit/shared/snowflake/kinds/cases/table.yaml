@@ -89,7 +89,7 @@
   show: {enable_schema_evolution: 'Y'}
   details: {columns: [{name: A, type: DATE, 'null?': Y}, {name: LOADED, type: DATE, 'null?': Y}, {name: OLD, type: DATE, 'null?': Y}]}
   update: []
-  left: {'columns[A].nullable': TOLD}
+  skipped_diffs: {'columns[A].nullable': REPORT_ONLY}
 
 # Evolution of columns
 - case: several columns change in one statement, SET NOT NULL has one of its own, and new columns come last
@@ -113,49 +113,49 @@
   show: {}
   details: {columns: [{name: B, type: VARCHAR(5), 'null?': Y}, {name: A, type: VARCHAR(5), 'null?': Y}]}
   update: []
-  left: {'columns[A]': TOLD}
+  skipped_diffs: {'columns[A]': REPORT_ONLY}
 - case: a new name without the old one is no rename
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: B, type: VARCHAR(5)}]}
   tracked: [columns, 'columns[A]']
   show: {}
   details: {columns: [{name: A, type: VARCHAR(5), 'null?': Y}]}
   update: ['ALTER TABLE "DB"."SC"."T" ADD COLUMN "B" VARCHAR(5)']
-  left: {'columns[A]': DESTRUCTIVE}
+  skipped_diffs: {'columns[A]': DESTRUCTIVE}
 - case: a column that the manifest had goes only when it is given up by name, after all that used it
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: DATE}], clusterBy: [A], droppedColumns: [B, GONE, A]}
   tracked: [columns, clusterBy, 'columns[B]', 'columns[C]']
   show: {cluster_by: LINEAR(B)}
   details: {columns: [{name: A, type: DATE, 'null?': Y}, {name: B, type: DATE, 'null?': Y}, {name: C, type: DATE, 'null?': Y}]}
   update: ['ALTER TABLE "DB"."SC"."T" CLUSTER BY (A)', 'ALTER TABLE "DB"."SC"."T" DROP COLUMN "B"']
-  left: {'columns[C]': DESTRUCTIVE}
+  skipped_diffs: {'columns[C]': DESTRUCTIVE}
 - case: a column that somebody else added is told and left alone
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: DATE}]}
   tracked: [columns, 'columns[A]']
   show: {}
   details: {columns: [{name: A, type: DATE, 'null?': Y}, {name: THEIRS, type: DATE, 'null?': Y}]}
   update: []
-  left: {'columns[THEIRS]': TOLD}
+  skipped_diffs: {'columns[THEIRS]': REPORT_ONLY}
 - case: narrower and other types lose data
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: VARCHAR(5)}, {name: B, type: 'NUMBER(5,0)'}, {name: C, type: 'NUMBER(12,2)'}, {name: D, type: TIMESTAMP_LTZ}, {name: E, type: TIME(9)}, {name: F, type: VARIANT}]}
   tracked: [columns]
   show: {}
   details: {columns: [{name: A, type: VARCHAR(9), 'null?': Y}, {name: B, type: 'NUMBER(9,0)', 'null?': Y}, {name: C, type: 'NUMBER(10,0)', 'null?': Y}, {name: D, type: TIMESTAMP_NTZ(9), 'null?': Y}, {name: E, type: TIME(3), 'null?': Y}, {name: F, type: OBJECT, 'null?': Y}]}
   update: []
-  left: {'columns[A].type': DESTRUCTIVE, 'columns[B].type': DESTRUCTIVE, 'columns[C].type': DESTRUCTIVE, 'columns[D].type': DESTRUCTIVE, 'columns[E].type': DESTRUCTIVE, 'columns[F].type': DESTRUCTIVE}
+  skipped_diffs: {'columns[A].type': DESTRUCTIVE, 'columns[B].type': DESTRUCTIVE, 'columns[C].type': DESTRUCTIVE, 'columns[D].type': DESTRUCTIVE, 'columns[E].type': DESTRUCTIVE, 'columns[F].type': DESTRUCTIVE}
 - case: a type that this release doesn't know is told and left alone
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: VARIANT}]}
   tracked: [columns]
   show: {}
   details: {columns: [{name: A, type: 'SHINY(3)', 'null?': Y}]}
   update: []
-  left: {'columns[A].type': TOLD}
+  skipped_diffs: {'columns[A].type': REPORT_ONLY}
 - case: defaults that are different for certain, and those that Snowflake may have rewritten
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT, default: '1'}, {name: B, type: VARCHAR, default: '''x'''}, {name: C, type: DATE, default: CURRENT_DATE()}, {name: D, type: INT, default: '3'}, {name: E, type: 'NUMBER(4,2)', default: '1.0'}]}
   tracked: [columns]
   show: {}
   details: {columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y, default: '2'}, {name: B, type: VARCHAR(16777216), 'null?': Y, default: null}, {name: C, type: DATE, 'null?': Y, default: 'CAST(CURRENT_TIMESTAMP() AS DATE)'}, {name: D, type: 'NUMBER(38,0)', 'null?': Y, default: 'CAST(3 AS NUMBER(38,0))'}, {name: E, type: 'NUMBER(4,2)', 'null?': Y, default: '1.00'}]}
   update: []
-  left: {'columns[A].default': RECREATE, 'columns[B].default': RECREATE, 'columns[C].default': TOLD, 'columns[D].default': TOLD}
+  skipped_diffs: {'columns[A].default': RECREATE, 'columns[B].default': RECREATE, 'columns[C].default': REPORT_ONLY, 'columns[D].default': REPORT_ONLY}
 - case: one sequence takes the place of another
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT, sequence: DB.SC.NEW}]}
   tracked: [columns]
@@ -168,7 +168,7 @@
   show: {kind: TABLE}
   details: {columns: [{name: A, type: VARCHAR(16777216) COLLATE 'en', 'null?': Y}, {name: B, type: 'NUMBER(38,0)', 'null?': Y, default: IDENTITY START 1 INCREMENT 1}, {name: C, type: 'NUMBER(38,0)', 'null?': Y}, {name: D, type: 'NUMBER(38,0)', 'null?': Y, default: IDENTITY START 1 INCREMENT 1 NOORDER}]}
   update: []
-  left: {transient: RECREATE, 'columns[B].identity': RECREATE, 'columns[D].identity': RECREATE, 'columns[C].expression': RECREATE, 'columns[A].collate': RECREATE}
+  skipped_diffs: {transient: RECREATE, 'columns[B].identity': RECREATE, 'columns[D].identity': RECREATE, 'columns[C].expression': RECREATE, 'columns[A].collate': RECREATE}
 - case: a comment and NOT NULL that leave the manifest go
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: DATE}]}
   tracked: [columns, 'columns[A]', 'columns[A].comment', 'columns[A].nullable']
@@ -202,7 +202,7 @@
       - {policy_db: G, policy_schema: P, policy_name: THEIRS, policy_kind: MASKING_POLICY, ref_column_name: B, ref_arg_column_names: null}
       - {policy_db: G, policy_schema: P, policy_name: THEIRS, policy_kind: ROW_ACCESS_POLICY, ref_column_name: null, ref_arg_column_names: '[ "A" ]'}
       - {policy_db: G, policy_schema: P, policy_name: THEIRS, policy_kind: AGGREGATION_POLICY, ref_column_name: null}
-  left: {'columns[A].maskingPolicy': TOLD, rowAccessPolicy: TOLD}
+  skipped_diffs: {'columns[A].maskingPolicy': REPORT_ONLY, rowAccessPolicy: REPORT_ONLY}
   update: []
 - case: a masking policy that a tag brings along isn't the column's own
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT, maskingPolicy: {policy: G.P.M}}]}
@@ -307,7 +307,7 @@
   show: {}
   details: *keys
   update: []
-  left: {'constraints[PK]': RECREATE, 'constraints[U]': RECREATE, 'constraints[FK]': RECREATE}
+  skipped_diffs: {'constraints[PK]': RECREATE, 'constraints[U]': RECREATE, 'constraints[FK]': RECREATE}
 - case: a key follows its renamed column, before and after
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A2, type: INT, previousName: A}, {name: B, type: INT}], constraints: [{name: PK, type: PrimaryKey, columns: [B, A2]}]}
   tracked: [columns, constraints]
@@ -329,19 +329,19 @@
 - case: an ordinary table
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}]}
   adopt: {name: T, kind: TABLE, is_external: 'N', is_event: 'N', is_hybrid: 'N', is_iceberg: 'N', is_dynamic: 'N'}
-  refused: null
+  adoption_error: null
 - case: a dynamic table stands in the same list and isn't one
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}]}
   adopt: {name: T, kind: TABLE, is_dynamic: 'Y'}
-  refused: it is no ordinary table but a dynamic one
+  adoption_error: it is no ordinary table but a dynamic one
 - case: an external table stands in the same list and isn't one
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}]}
   adopt: {name: T, kind: TABLE, is_external: 'Y', is_iceberg: 'Y'}
-  refused: it is no ordinary table but an external one
+  adoption_error: it is no ordinary table but an external one
 - case: foreign keys of other tables would go with the table
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}]}
-  content:
+  blocker_queries:
     SHOW EXPORTED KEYS IN TABLE "DB"."SC"."T":
       - {fk_name: OWN, pk_database_name: DB, pk_schema_name: SC, pk_table_name: T, fk_database_name: DB, fk_schema_name: SC, fk_table_name: T}
       - {fk_name: FK, pk_database_name: DB, pk_schema_name: SC, pk_table_name: T, fk_database_name: DB, fk_schema_name: SC, fk_table_name: LINES}
-  keeps: [foreign key FK of table LINES]
+  drop_blockers: [foreign key FK of table LINES]

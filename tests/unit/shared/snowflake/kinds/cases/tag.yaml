@@ -182,7 +182,7 @@
   tracked: [maskingPolicies]
   show: {allowed_values: null}
   details: {policies: [{policy_db: DB, policy_schema: S, policy_name: A, policy_kind: MASKING_POLICY}]}
-  left: {maskingPolicies: TOLD}
+  skipped_diffs: {maskingPolicies: REPORT_ONLY}
   update: [ALTER TAG "DB"."S"."T" SET MASKING POLICY "DB"."S"."B"]
 - case: maskingPolicies leaves the spec, and what others have set stays
   spec: {databaseName: DB, schemaName: S, name: T}

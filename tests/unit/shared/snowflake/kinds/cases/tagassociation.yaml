@@ -59,8 +59,8 @@
   drop: ALTER ACCOUNT UNSET TAG "DB"."S"."T"
 - case: another's value on the account stays
   spec: {tagName: DB.S.T, tagValue: v, objectType: ACCOUNT}
-  claim: without evidence
-  asks: SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.TAG_REFERENCES(CURRENT_ACCOUNT(), 'ACCOUNT'))
+  claim: no ownership proof
+  query: SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.TAG_REFERENCES(CURRENT_ACCOUNT(), 'ACCOUNT'))
   rows: [{tag_database: DB, tag_schema: S, tag_name: T, tag_value: w, apply_method: MANUAL, level: ACCOUNT}]
-  stops: ResourceAlreadyExists
-  sends: []
+  blocked_reason: ResourceAlreadyExists
+  statements: []

@@ -157,7 +157,7 @@
   tracked: [networkPolicy, 'networkPolicy[np]']
   show: {name: A}
   parameters: {NETWORK_POLICY: [THEIRS, USER]}
-  left: {networkPolicy: TOLD}
+  skipped_diffs: {networkPolicy: REPORT_ONLY}
   update: []
 - case: nor is it taken off when the manifest has none any more
   spec: {name: A}
@@ -236,12 +236,12 @@
 - case: a person can be adopted
   spec: {name: A}
   adopt: {name: A, type: null, owner: USERADMIN}
-  refused: null
+  adoption_error: null
 - case: a user of Snowflake's own can't
   spec: {name: A}
   adopt: {name: A, type: SNOWFLAKE_SERVICE, owner: USERADMIN}
-  refused: it is one of Snowflake's own users, of type SNOWFLAKE_SERVICE
+  adoption_error: it is one of Snowflake's own users, of type SNOWFLAKE_SERVICE
 - case: a user of an identity provider can't
   spec: {name: A}
   adopt: {name: A, type: PERSON, owner: OKTA_PROVISIONER}
-  refused: an identity provider manages it, as role OKTA_PROVISIONER
+  adoption_error: an identity provider manages it, as role OKTA_PROVISIONER

@@ -100,7 +100,7 @@
   tracked: [columns, 'columns[A]', statement]
   show: {text: create view v (a) as select 1}
   details: {columns: [{name: A, type: 'NUMBER(1,0)'}]}
-  left: {columns: REDEFINE, statement: REDEFINE}
+  skipped_diffs: {columns: CREATE_OR_ALTER, statement: CREATE_OR_ALTER}
   update: []
 - case: admission lets another query and other columns pass, and no other recursion
   old: {name: V, databaseName: DB, schemaName: SC, columns: [{name: A}], statement: SELECT 1}
@@ -110,19 +110,19 @@
 - case: a view can be adopted
   spec: {name: V, databaseName: DB, schemaName: SC, statement: SELECT 1 AS A}
   adopt: {name: V, is_materialized: 'false'}
-  refused: null
+  adoption_error: null
 - case: a materialized one is of another kind
   spec: {name: V, databaseName: DB, schemaName: SC, statement: SELECT 1 AS A}
   adopt: {name: V, is_materialized: 'true'}
-  refused: it is a materialized view
+  adoption_error: it is a materialized view
 - case: another query goes in as a whole
   spec: {databaseName: DB, schemaName: SC, name: V, statement: 'SELECT ID, NAME FROM T', secure: true, comment: c}
   tracked: [statement, secure, comment]
   show: {text: CREATE SECURE VIEW V AS SELECT ID FROM T, is_secure: 'true', comment: c, change_tracking: 'OFF'}
   details: {columns: [{name: ID, type: 'NUMBER(38,0)'}], policies: []}
-  left: {statement: REDEFINE}
+  skipped_diffs: {statement: CREATE_OR_ALTER}
   update: []
-  redefine: CREATE OR ALTER SECURE VIEW "DB"."SC"."V" COMMENT = 'c' AS SELECT ID, NAME FROM T
+  create_or_alter: CREATE OR ALTER SECURE VIEW "DB"."SC"."V" COMMENT = 'c' AS SELECT ID, NAME FROM T
 - case: the schedule is set before a data metric function is added
   spec: &measured
     {databaseName: D, schemaName: S, name: V, statement: SELECT 1 A, dataMetricSchedule: 5 MINUTE,

@@ -82,16 +82,16 @@ SECOND = ("databases", 1)
 
 INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "unknown provisioner": (CLASS, ("provisioner",), "stackgres", "Unsupported value"),
-    "missing cnpg block": (CLASS, ("cnpg",), REMOVE, "needs cnpg"),
-    "poolers without configuration": (CLASS, ("cnpg", "connectionPooler"), REMOVE, "needs cnpg.connectionPooler"),
-    "backups without destination": (CLASS, ("cnpg", "backup"), {}, "needs cnpg.backup.volumeSnapshot or"),
-    "backups without schedule": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is needed"),
+    "missing cnpg block": (CLASS, ("cnpg",), REMOVE, "requires cnpg"),
+    "poolers without configuration": (CLASS, ("cnpg", "connectionPooler"), REMOVE, "requires cnpg.connectionPooler"),
+    "backups without destination": (CLASS, ("cnpg", "backup"), {}, "requires cnpg.backup.volumeSnapshot or"),
+    "backups without schedule": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is required"),
     "a schedule with seconds": (CLASS, ("config", "backup", "schedule"), "0 0 2 * * *", "should match"),
-    "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "nothing to scrape"),
+    "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "requires connectionPooler.enabled"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
     "custom certificates": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
-    "zero storage": (CLASS, ("config", "storage"), "0", "storage must be more than 0"),
+    "zero storage": (CLASS, ("config", "storage"), "0", "storage must be greater than 0"),
     "invalid quantity": (CLASS, ("config", "storage"), "50 Gi", "should match"),
     "eleven instances": (CLASS, ("config", "instances"), 11, "less than or equal to 10"),
     "version with patch level": (CLUSTER, ("postgresVersion",), "17.6.1", "should match"),
@@ -100,15 +100,15 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "space in image": (CLUSTER, ("postgresImage",), "post gres:17", "must be an image with a tag"),
     "digest without tag": (CLUSTER, ("postgresImage",), "postgres@sha256:" + "a" * 64, "must be an image with a tag"),
     "a bad digest": (CLUSTER, ("postgresImage",), "postgres:17@sha256:abc", "must be an image with a tag"),
-    "tag latest": (CLUSTER, ("postgresImage",), "postgres:latest", "can't have the tag latest"),
-    "image of another major version": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "another major version"),
+    "tag latest": (CLUSTER, ("postgresImage",), "postgres:latest", "cannot use the tag latest"),
+    "image of another major version": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "the same major version"),
     "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "set exactly one of"),
     "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "set exactly one of"),
     "clone with recovery target": (
-        CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "copied as it is"
+        CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "cloned in its current state"
     ),
     "snapshot recovery target without WAL archive": (
-        CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), REMOVE, "needs volumeSnapshot.walArchive"
+        CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), REMOVE, "requires volumeSnapshot.walArchive"
     ),
     "transaction target with object storage": (
         CLUSTER,
@@ -116,13 +116,13 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
         {"objectStorage": {"serverName": "old"}, "recoveryTarget": {"type": "xid", "value": "7"}},
         "type time or lsn with objectStorage",
     ),
-    "a target without value": (CLUSTER, (*RESTORE, "recoveryTarget", "value"), REMOVE, "needs a value"),
+    "a target without value": (CLUSTER, (*RESTORE, "recoveryTarget", "value"), REMOVE, "requires a value"),
     "a value for immediate": (CLUSTER, (*RESTORE, "recoveryTarget", "type"), "immediate", "takes none"),
     "a time without zone": (
-        CLUSTER, (*RESTORE, "recoveryTarget", "value"), "2026-09-30T02:15:00", "must be a time as in"
+        CLUSTER, (*RESTORE, "recoveryTarget", "value"), "2026-09-30T02:15:00", "must be a timestamp such as"
     ),
     "invalid LSN": (
-        CLUSTER, (*RESTORE, "recoveryTarget"), {"type": "lsn", "value": "0x30"}, "must be a position in the log"
+        CLUSTER, (*RESTORE, "recoveryTarget"), {"type": "lsn", "value": "0x30"}, "must be an LSN"
     ),
     "an empty class": (CLUSTER, ("class",), "", "at least 1"),
     "upgrades by two clusters": (CLUSTER, ("blueGreen",), {"enabled": True}, "NotSupported"),
@@ -133,17 +133,17 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "database name too long": (DATABASE, (*FIRST, "name"), "k" * 31, "Too long"),
     "space in role name": (DATABASE, (*FIRST, "rwRoleName"), "my app", "should match"),
     "icuLocale without icu provider": (
-        DATABASE, (*SECOND, "localeProvider"), "libc", "icuLocale needs localeProvider icu"
+        DATABASE, (*SECOND, "localeProvider"), "libc", "icuLocale requires localeProvider icu"
     ),
     "builtinLocale without builtin provider": (
-        DATABASE, (*SECOND, "builtinLocale"), "C", "needs localeProvider builtin"
+        DATABASE, (*SECOND, "builtinLocale"), "C", "requires localeProvider builtin"
     ),
-    "extensions without connections": (DATABASE, (*FIRST, "allowConnections"), False, "take these out"),
+    "extensions without connections": (DATABASE, (*FIRST, "allowConnections"), False, "require allowConnections"),
     "connection limit below -1": (DATABASE, (*FIRST, "connectionLimit"), -2, "greater than or equal to -1"),
     "one Secret for two roles": (
-        DATABASE, (*SECOND, "passwordConfig", "externalRWSecretRef", "name"), "a", "a Secret of its own"
+        DATABASE, (*SECOND, "passwordConfig", "externalRWSecretRef", "name"), "a", "a different Secret"
     ),
-    "reader Secret without read-only role": (DATABASE, (*SECOND, "roRoleName"), "reader", "needs readOnlyRole"),
+    "reader Secret without read-only role": (DATABASE, (*SECOND, "roRoleName"), "reader", "requires readOnlyRole"),
     "metrics of one database": (
         DATABASE,
         (*FIRST, "monitoring"),
@@ -158,14 +158,14 @@ UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "change pooler setting": (CLASS, ("cnpg", "connectionPooler", "config"), {"max_client_conn": "500"}, ""),
     "another class": (CLUSTER, ("class",), "other", "class can't be changed"),
     "more storage": (CLUSTER, ("storage",), "0.2Ti", ""),
-    "less storage": (CLUSTER, ("storage",), "99Gi", "storage can't shrink"),
-    "remove storage": (CLUSTER, ("storage",), REMOVE, "storage can't shrink"),
-    "smaller WAL volume": (CLUSTER, ("walStorage",), "19Gi", "walStorage can't shrink"),
-    "remove WAL volume": (CLUSTER, ("walStorage",), REMOVE, "walStorage can't shrink"),
+    "less storage": (CLUSTER, ("storage",), "99Gi", "storage cannot be reduced"),
+    "remove storage": (CLUSTER, ("storage",), REMOVE, "storage cannot be reduced"),
+    "smaller WAL volume": (CLUSTER, ("walStorage",), "19Gi", "walStorage cannot be reduced"),
+    "remove WAL volume": (CLUSTER, ("walStorage",), REMOVE, "walStorage cannot be reduced"),
     "a newer major version": (CLUSTER, ("postgresVersion",), "18", ""),
     "an older minor version": (CLUSTER, ("postgresVersion",), "17.1", ""),
-    "an older major version": (CLUSTER, ("postgresVersion",), "16", "can't go back"),
-    "remove version": (CLUSTER, ("postgresVersion",), REMOVE, "can't be taken out again"),
+    "an older major version": (CLUSTER, ("postgresVersion",), "16", "cannot be removed or set to an older"),
+    "remove version": (CLUSTER, ("postgresVersion",), REMOVE, "cannot be removed"),
     "another source": (
         CLUSTER, (*RESTORE, "volumeSnapshot", "storage"), "other", "bootstrapFrom can't be changed"
     ),

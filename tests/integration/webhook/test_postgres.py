@@ -125,19 +125,19 @@ async def test_one_of_many_concurrent_requests_gets_role(platform: PostgresPlatf
 async def test_cluster_admits_only_allowed_namespaces(platform: PostgresPlatform) -> None:
     await platform.patch(CLUSTERS, platform.name, {"allowedNamespaces": None})
     denial = await platform.database("tenant", "app", namespace=platform.other_namespace)
-    assert f"isn't open to namespace {platform.other_namespace}" in str(denial)
+    assert f"does not allow namespace {platform.other_namespace}" in str(denial)
     await platform.patch(CLUSTERS, platform.name, {"allowedNamespaces": [platform.other_namespace]})
     assert isinstance(await platform.database("tenant", "app", namespace=platform.other_namespace), Object)
 
 
 async def test_reserved_names_are_denied(platform: PostgresPlatform) -> None:
     for name in ("postgres", "template0", "template1"):
-        assert "is a database of PostgreSQL's own" in str(await platform.database("x", name))
+        assert "is reserved by PostgreSQL" in str(await platform.database("x", name))
     for name in ("pg", "cnpg"):
-        assert "which is reserved" in str(await platform.database("x", name))
+        assert "starts with the reserved prefix" in str(await platform.database("x", name))
     for name in ("postgres", "streaming_replica"):
         denial = await platform.database("x", "app", rwRoleName=name)
-        assert "is a role of PostgreSQL's or CloudNativePG's own" in str(denial)
+        assert "is reserved by PostgreSQL or CloudNativePG" in str(denial)
 
 
 async def test_unsupported_pooler_settings_are_denied_and_class_can_be_updated(
@@ -153,7 +153,7 @@ async def test_unsupported_pooler_settings_are_denied_and_class_can_be_updated(
 
 async def test_wal_snapshot_requires_wal_storage(platform: PostgresPlatform) -> None:
     source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
-    assert "set spec.walStorage to the size of that volume" in str(
+    assert "set spec.walStorage to the size of the snapshot's volume" in str(
         await platform.cluster("restored", bootstrapFrom=source)
     )
     assert isinstance(await platform.cluster(f"{platform.name}-r", bootstrapFrom=source, walStorage="10Gi"), Object)
@@ -166,7 +166,7 @@ async def test_bootstrap_source_cannot_be_added_to_existing_cluster(platform: Po
 
 async def test_backup_destination_is_required_only_if_backups_are_enabled(platform: PostgresPlatform) -> None:
     on = {"enabled": True, "schedule": "0 2 * * *"}
-    assert "the class doesn't say where backups go" in str(await platform.cluster("kept", backup=on))
+    assert "the class has no backup destination" in str(await platform.cluster("kept", backup=on))
     assert isinstance(await platform.cluster(f"{platform.name}-b", backup={**on, "enabled": False}), Object)
 
 
@@ -174,7 +174,7 @@ async def test_read_only_pooler_without_standbys_is_denied_only_if_explicit(
     platform: PostgresPlatform,
 ) -> None:
     denial = await platform.cluster("single", instances=1, connectionPooler={"readOnly": True})
-    assert "spec.connectionPooler.readOnly: there are no standbys with 1 instance" in str(denial)
+    assert "spec.connectionPooler.readOnly: requires a standby" in str(denial)
     assert isinstance(await platform.cluster(f"{platform.name}-s", instances=1), Object)
 
 
@@ -203,7 +203,7 @@ async def test_names_invalid_for_services_are_denied(platform: PostgresPlatform)
 
 async def test_storage_inherited_from_class_cannot_shrink(platform: PostgresPlatform) -> None:
     denial = await platform.patch(CLUSTERS, platform.name, {"storage": "10Gi"})
-    assert "10Gi is less than the 50Gi that there is" in str(denial)
+    assert "cannot be reduced from 50Gi to 10Gi" in str(denial)
     assert isinstance(await platform.patch(CLUSTERS, platform.name, {"storage": "60Gi"}), Object)
 
 

@@ -79,7 +79,7 @@ def env() -> PostgresAdmissionEnv:
 async def test_cluster_with_missing_class_is_denied(env: PostgresAdmissionEnv) -> None:
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "standart"})
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
-    assert result.message.startswith("spec.class: there is no PostgresClusterClass standart")
+    assert result.message.startswith("spec.class: PostgresClusterClass standart not found")
 
 
 async def test_cluster_with_deleted_class_can_be_paused_and_changed(env: PostgresAdmissionEnv) -> None:
@@ -106,12 +106,12 @@ async def test_terminating_class_or_cluster_accepts_no_new_resources(env: Postgr
     ("spec", "message"),
     [
         ({"postgresVersion": "16"}, "older than the class's 17"),
-        ({"connectionPooler": {"readOnly": True}, "instances": 1}, "there are no standbys with 1 instance"),
-        ({"backup": {"enabled": True, "schedule": "0 2 * * *"}}, "the class doesn't say where backups go"),
-        ({"postgresqlConfig": {"port": "5433"}}, "port is CloudNativePG's own to set"),
+        ({"connectionPooler": {"readOnly": True}, "instances": 1}, "requires a standby"),
+        ({"backup": {"enabled": True, "schedule": "0 2 * * *"}}, "the class has no backup destination"),
+        ({"postgresqlConfig": {"port": "5433"}}, "port is managed by CloudNativePG"),
         (
             {"bootstrapFrom": {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}},
-            "set spec.walStorage to the size of that volume",
+            "set spec.walStorage to the size of the snapshot's volume",
         ),
     ],
 )
@@ -127,7 +127,7 @@ async def test_class_setting_disabled_by_cluster_is_not_validated(env: PostgresA
     env.put("PostgresClusterClass", "backed-up", "", broken)
     on = await env.submit_postgres("PostgresCluster", "new", {"class": "backed-up"})
     off = await env.submit_postgres("PostgresCluster", "new", {"class": "backed-up", "backup": {"enabled": False}})
-    assert "the class doesn't say where backups go" in on.message
+    assert "the class has no backup destination" in on.message
     assert off.outcome is Outcome.ALLOWED
 
 
@@ -141,7 +141,7 @@ async def test_existing_error_only_warns_on_update(env: PostgresAdmissionEnv) ->
 async def test_storage_cannot_shrink_below_class_default(env: PostgresAdmissionEnv) -> None:
     result = await env.submit_postgres("PostgresCluster", "orders", {**CLUSTER, "storage": "10Gi"}, old=CLUSTER)
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.IMMUTABLE_FIELD)
-    assert "10Gi is less than the 50Gi that there is" in result.message
+    assert "cannot be reduced from 50Gi to 10Gi" in result.message
 
 
 async def test_trust_authentication_warns(env: PostgresAdmissionEnv) -> None:
@@ -167,7 +167,7 @@ async def test_cluster_allows_only_listed_namespaces(env: PostgresAdmissionEnv) 
     refused = await env.submit_databases("app", "app", namespace="b")
     env.put("PostgresCluster", "orders", "a", {**CLUSTER, "allowedNamespaces": ["b"]})
     assert refused.outcome is Outcome.DENIED
-    assert "PostgresCluster a/orders isn't open to namespace b" in refused.message
+    assert "PostgresCluster a/orders does not allow namespace b" in refused.message
     assert (await env.submit_databases("app", "app", namespace="b")).outcome is Outcome.ALLOWED
 
 

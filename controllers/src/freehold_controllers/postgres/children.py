@@ -25,7 +25,7 @@ from freehold_controllers.common.errors import ReconcileError
 
 
 @contextmanager
-def translate_write_errors(description: str, reason: str = "Refused") -> Iterator[None]:
+def translate_write_errors(description: str, reason: str = "Rejected") -> Iterator[None]:
     """Convert a rejected write into a `ReconcileError`, so that the reconcile can report it and continue.
 
     Args:
@@ -38,13 +38,13 @@ def translate_write_errors(description: str, reason: str = "Refused") -> Iterato
     try:
         yield
     except (Invalid, Forbidden) as error:
-        raise ReconcileError(reason, f"{description} is refused: {error.message}") from error
+        raise ReconcileError(reason, f"the API server rejected {description}: {error.message}") from error
     except Unavailable as error:
         if not error.status:
             raise
         # Usually the CloudNativePG webhook is unreachable because its operator is down.
         raise ReconcileError(
-            "NotAnswered", f"{description} can't be written now: {error.message}", retryable=True
+            "APIServerUnavailable", f"cannot write {description}: {error.message}", retryable=True
         ) from error
 
 
@@ -170,7 +170,7 @@ class ChildClient:
             raise ReconcileError("OwnershipConflict", check.message, retryable=True)
         if live.deleting:
             raise ReconcileError(
-                "Terminating", f"{resource_type.kind} {live.name} is being deleted; it is made anew when it is gone"
+                "Terminating", f"{resource_type.kind} {live.name} is being deleted and will then be recreated"
             )
         if check.ownership is not Ownership.OWNED:
             live, operation = await self.patch(resource_type, live, strategy.adopt_patch(live)), OperationResult.ADOPTED

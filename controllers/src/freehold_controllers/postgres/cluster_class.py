@@ -8,6 +8,7 @@ from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
 from freehold.api.annotations import IN_USE
 from freehold.api.model import format_validation_error
+from freehold.base.text import pluralize
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
@@ -58,7 +59,7 @@ class ClusterClassReconciler:
             status.update(converged_generation=resource.generation)
         if resource.deleting:
             listed = ", ".join(users[:_MAX_LISTED_CLUSTERS])
-            message = f"{len(users)} PostgresClusters still use it, and go first: {listed}"
+            message = f"deletion is blocked by {pluralize(len(users), 'PostgresCluster')} of this class: {listed}"
             status.update(phase=DELETING)
             status.conditions[READY] = ConditionUpdate("False", "InUse", message)
         await status.write()
@@ -70,7 +71,7 @@ def _ready_condition(resource: Object) -> ConditionUpdate:
         finding = spec_error(Subject(CLUSTER_CLASS, resource, resource.parsed(PostgresClusterClassSpec)))
         message = finding.message if finding else ""
     except ValidationError as error:
-        message = f"the manifest can't be used: {format_validation_error(error)}"
+        message = f"invalid spec: {format_validation_error(error)}"
     if message:
         return ConditionUpdate("False", "InvalidConfiguration", message)
-    return ConditionUpdate("True", "Valid", "clusters can be of this class")
+    return ConditionUpdate("True", "Valid", "the class is valid")

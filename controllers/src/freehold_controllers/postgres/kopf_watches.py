@@ -128,7 +128,7 @@ class _RequestObserver:
             self._on_list(resource_type, namespace, keys)
 
 
-_RESTARTS = Counter("freehold_watch_restarts", "How often kopf has ended and was started anew.", registry=REGISTRY)
+_RESTARTS = Counter("freehold_watch_restarts", "Number of times that kopf was restarted.", registry=REGISTRY)
 
 _ERROR_RETRY_SECONDS = 5.0
 """Delay before retrying a request that the API server rejected."""
@@ -175,14 +175,14 @@ class KopfWatcher:
         """
         deadline = time.monotonic() - _LIVENESS_TIMEOUT_SECONDS
         if self._last_heartbeat is not None and self._last_heartbeat < deadline:
-            return f"kopf hasn't kept running for {_LIVENESS_TIMEOUT_SECONDS:.0f} s"
+            return f"kopf has been failing for {_LIVENESS_TIMEOUT_SECONDS:.0f} s"
         # Copy, because kopf's thread writes to the dictionary.
         hanging = sorted(each.plural for each, requested in self._requests.copy().items() if requested < deadline)
         return f"hanging watches: {', '.join(hanging)}" if hanging else None
 
     def readiness_error(self) -> str | None:
         """Return a message if kopf failed recently and events may be missed, otherwise None."""
-        return "kopf has ended lately: the log says why" if time.monotonic() < self._unready_until else None
+        return "kopf exited recently; see the log" if time.monotonic() < self._unready_until else None
 
     def set_served(self, resource_type: ResourceType, *, served: bool) -> None:
         """Record whether a type is served.
@@ -231,7 +231,7 @@ class KopfWatcher:
         def on_cleanup() -> None:
             if not stop.is_set():
                 self._unready_until = time.monotonic() + _STABLE_SECONDS
-                _log.warning("kopf is shutting down after a failure; it is restarted")
+                _log.warning("kopf is shutting down after a failure and will be restarted")
             notify_ended()
 
         def deliver_until_stopped(map_event: Callable[[EventMapper], Iterable[ReconcileRequest]]) -> None:
@@ -249,7 +249,7 @@ class KopfWatcher:
                 asyncio.run(operate())
             except Exception:
                 self._unready_until = time.monotonic() + _STABLE_SECONDS
-                _log.exception("kopf has ended; it is started anew")
+                _log.exception("kopf exited; restarting it")
             finally:
                 notify_ended()
 
@@ -275,7 +275,7 @@ class KopfWatcher:
                 self._crd_changed.set()
                 continue
             if missing := sorted(each.crd_name for each in self._served if each not in self._requests):
-                _log.info("kopf has overlooked %s; it is started anew", ", ".join(missing))
+                _log.info("kopf is not watching %s; restarting it", ", ".join(missing))
                 self._crd_changed.set()
                 return
 

@@ -52,8 +52,8 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     declare()
     for type_, reason in (
         ("BackupReady", "BackupConfigured"),
-        ("Provisioned", "ClusterAsDeclared"),
-        ("RequestsDone", "NothingAsked"),
+        ("Provisioned", "ClusterUpToDate"),
+        ("OperationsStarted", "NoPendingOperations"),
     ):
         tenant.wait_for_reason("orders", type_, reason)
     assert {each.spec["method"] for each in tenant.list_all(BACKUPS)} == {"volumeSnapshot", "plugin"}
@@ -63,9 +63,9 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     tenant.forbid_writes()
     declare(allowedNamespaces=["shop"])
     cluster = tenant.wait_for(CLUSTERS, "orders", lambda each: condition(each, "Ready"))
-    assert [each for each in cluster.status["conditions"] if "Refused" in each["reason"]] == []
+    assert [each for each in cluster.status["conditions"] if "Rejected" in each["reason"]] == []
     declare(instances=5)
-    tenant.wait_for_reason("orders", "Provisioned", "Refused")
+    tenant.wait_for_reason("orders", "Provisioned", "Rejected")
 
 
 SOURCES: Mapping[str, dict[str, Any]] = {

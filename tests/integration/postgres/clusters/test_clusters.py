@@ -78,7 +78,7 @@ def test_externally_set_parameter_is_reported_and_not_overwritten(tenant: Cluste
     tenant.wait_for(CNPG_CLUSTERS, "orders", lambda each: "work_mem" in _parameters(each))
     external_patch = {"spec": {"postgresql": {"parameters": {"work_mem": "64MB", "maintenance_work_mem": "1GB"}}}}
     tenant.patch(CNPG_CLUSTERS, "orders", external_patch)
-    message = tenant.wait_for_reason("orders", "ParametersApplied", "ParametersContested")
+    message = tenant.wait_for_reason("orders", "ParametersApplied", "ParametersConflict")
     assert "work_mem was set to '64MB' by alice" in message
     tenant.apply_cluster("orders", postgresqlConfig={"work_mem": "8MB", "wal_keep_size": "1GB"})
     live = tenant.wait_for(CNPG_CLUSTERS, "orders", lambda each: _parameters(each)["wal_keep_size"] == "1GB")
@@ -94,7 +94,7 @@ def test_externally_set_parameter_is_reported_and_not_overwritten(tenant: Cluste
 def test_cloudnativepg_denial_message_is_reported(tenant: ClusterTenant) -> None:
     tenant.apply_class()
     tenant.apply_cluster("orders", postgresqlConfig={"pg_failover_slots.synchronize_slot_names": "all"})
-    assert "hot_standby_feedback" in tenant.wait_for_reason("orders", "ParametersApplied", "ParametersRefused")
+    assert "hot_standby_feedback" in tenant.wait_for_reason("orders", "ParametersApplied", "ParametersRejected")
 
 
 def test_cluster_declared_during_operator_outage_is_created_afterward(tenant: ClusterTenant) -> None:
@@ -102,7 +102,7 @@ def test_cluster_declared_during_operator_outage_is_created_afterward(tenant: Cl
     tenant.control_plane.stop_component(cnpg.COMPONENT)
     try:
         tenant.apply_cluster("orders")
-        assert "failed calling webhook" in tenant.wait_for_reason("orders", "Ready", "NotAnswered")
+        assert "failed calling webhook" in tenant.wait_for_reason("orders", "Ready", "APIServerUnavailable")
     finally:
         tenant.control_plane.start_component(cnpg.COMPONENT)
     tenant.wait_for(JOBS, "orders-1-initdb")
@@ -121,7 +121,7 @@ def test_foreign_cluster_is_not_modified_until_adopted(tenant: ClusterTenant) ->
     adopted = tenant.wait_for(CNPG_CLUSTERS, "orders", _owners)
     assert adopted.uid == before.uid
     assert adopted.spec["bootstrap"] == before.spec["bootstrap"]
-    tenant.wait_for_reason("orders", "Provisioned", "ClusterAsDeclared")
+    tenant.wait_for_reason("orders", "Provisioned", "ClusterUpToDate")
 
 
 def test_class_reports_usage_and_blocks_deletion_while_in_use(tenant: ClusterTenant) -> None:

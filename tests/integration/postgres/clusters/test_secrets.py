@@ -23,13 +23,13 @@ def test_generated_password_is_never_overwritten_and_is_regenerated_if_deleted(t
     generated = tenant.wait_for(SECRETS, "orders-secret")
     assert _data(generated)["username"] == "postgres"
     assert len(_data(generated)["password"]) == 32
-    chosen = base64.b64encode(b"chosen by people").decode()
+    chosen = base64.b64encode(b"chosen by a user").decode()
     tenant.patch(SECRETS, "orders-secret", {"data": {"password": chosen}, "metadata": {"labels": None}})
     corrected = tenant.wait_for(SECRETS, "orders-secret", lambda each: each.labels.get("cnpg.io/reload"))
-    assert _data(corrected)["password"] == "chosen by people"
+    assert _data(corrected)["password"] == "chosen by a user"
     tenant.delete(SECRETS, "orders-secret")
     regenerated = tenant.wait_for(SECRETS, "orders-secret", lambda each: each.uid != generated.uid)
-    assert _data(regenerated)["password"] not in ("chosen by people", _data(generated)["password"])
+    assert _data(regenerated)["password"] not in ("chosen by a user", _data(generated)["password"])
 
 
 def test_external_secret_is_awaited_and_never_modified(tenant: ClusterTenant) -> None:

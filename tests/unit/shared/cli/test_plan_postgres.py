@@ -145,7 +145,7 @@ def test_foreign_cluster_is_refused_unless_adopted(cluster: CliCluster, tmp_path
     entries, code = plan(cluster, tmp_path, postgres())
     (refused,) = (each for each in entries if each["object"] == "Cluster orders")
     assert (refused["action"], code) == ("refuse", 1)
-    assert "is there already and isn't ours" in refused["why"]
+    assert "already exists and is not managed by this resource" in refused["why"]
     entries, _ = plan(cluster, tmp_path, postgres(adoptionPolicy="adopt"))
     assert actions(entries)["Cluster orders"] == "adopt"
 
@@ -171,10 +171,10 @@ def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_
     ("changed", "message"),
     [
         (postgres(postgresVersion="16"), "older than the class's 17"),
-        (postgres(storage="10Gi"), "10Gi is less than the 50Gi that there is"),
-        (manifest("PostgresCluster", "orders", {"class": "none"}), "there is no PostgresClusterClass none"),
+        (postgres(storage="10Gi"), "cannot be reduced from 50Gi to 10Gi"),
+        (manifest("PostgresCluster", "orders", {"class": "none"}), "PostgresClusterClass none not found"),
         (postgres(instances="many"), "spec.instances"),
-        (databases("postgres"), "is a database of PostgreSQL's own"),
+        (databases("postgres"), "is reserved by PostgreSQL"),
     ],
 )
 def test_admission_denials_are_reported(

@@ -23,9 +23,9 @@ PROVISIONED = "Provisioned"
 PARAMETERS_APPLIED, OBJECT_STORE_READY, SECRETS_READY = "ParametersApplied", "ObjectStoreReady", "SecretsReady"
 
 _EVENTS = {
-    OperationResult.CREATED: ("ClusterCreationStarted", "CloudNativePG makes the cluster"),
-    OperationResult.ADOPTED: ("ClusterAdopted", "the CloudNativePG Cluster was taken over, with its data"),
-    OperationResult.UPDATED: ("ClusterUpdateStarted", "the CloudNativePG Cluster was changed to be as declared"),
+    OperationResult.CREATED: ("ClusterCreationStarted", "CloudNativePG is creating the cluster"),
+    OperationResult.ADOPTED: ("ClusterAdopted", "adopted the CloudNativePG Cluster and its data"),
+    OperationResult.UPDATED: ("ClusterUpdateStarted", "updated the CloudNativePG Cluster to match the spec"),
 }
 
 
@@ -36,7 +36,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         ReconcileError: The Cluster has another owner or cannot be made to match the spec.
     """
     if ctx.owned_cluster is None and not ctx.status.conditions[SECRETS_READY].is_true:
-        raise ReconcileError("SecretsNotReady", "the cluster waits for the superuser's password", waiting=True)
+        raise ReconcileError("SecretsNotReady", "waiting for the superuser password", waiting=True)
     if ctx.live is None:
         await _require_source(ctx)
         await restore.record_restore(ctx)
@@ -47,7 +47,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         desired["spec"].pop("plugins", None)
     result = await ctx.children.ensure(CNPG_CLUSTERS, desired, cluster.CLUSTER_FIELDS, ctx.ownership_strategy, ctx.live)
     if result.operation is OperationResult.CREATED and ctx.status.before.provisioner_ref:
-        message = "somebody has deleted the CloudNativePG Cluster: it is made anew, without what was written to it"
+        message = "the CloudNativePG Cluster was deleted outside Freehold and is being recreated without its data"
         ctx.deps.record_event(ctx.resource, "ClusterLost", message, type_="Warning")
     ctx.live, ctx.changed = result.live, result.operation is not OperationResult.UNCHANGED
     await ctx.record_ownership(result.live, adopted=result.operation is OperationResult.ADOPTED)
@@ -57,7 +57,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError("StorageCannotShrink", "; ".join(errors))
     if (upgrade := _record_upgrade(ctx, result.live)) and upgrade.blocker:
         raise ReconcileError(upgrade.blocker.value, str(upgrade))
-    ctx.status.set_true(PROVISIONED, "ClusterAsDeclared", "the Cluster is as declared")
+    ctx.status.set_true(PROVISIONED, "ClusterUpToDate", "the CloudNativePG Cluster is up to date")
 
 
 async def _require_source(ctx: ClusterReconcileContext) -> None:
@@ -69,7 +69,7 @@ async def _require_source(ctx: ClusterReconcileContext) -> None:
     source = ctx.spec.bootstrap_from
     if source and source.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
         raise ReconcileError(
-            "SourceNotAvailable", "the cluster waits for the object storage that it is made from", waiting=True
+            "SourceNotAvailable", "waiting for the object store that the cluster is restored from", waiting=True
         )
     if source is None or source.cluster is None:
         return
@@ -78,15 +78,16 @@ async def _require_source(ctx: ClusterReconcileContext) -> None:
     origin = await ctx.children.get(CNPG_CLUSTERS, name, ctx.owner.namespace)
     if origin is None or not phases.is_available(origin):
         message = (
-            f"spec.bootstrapFrom.cluster.name: no cluster {name} runs in this namespace; it is copied once it does"
+            f"spec.bootstrapFrom.cluster.name: cluster {name} is not running in this namespace; it will be cloned "
+            "when it is"
         )
         raise ReconcileError("SourceNotAvailable", message)
     if (major := cluster.data_major_version(origin)) != versions.major_version(ctx.desired.version):
         message = (
-            f"spec.postgresVersion: {ctx.desired.version} can't read the data of {name}, which has PostgreSQL {major}: "
-            "make this resource anew with that version"
+            f"spec.postgresVersion: {ctx.desired.version} cannot read the data of {name}, which runs PostgreSQL "
+            f"{major}; recreate this resource with that version"
         )
-        raise ReconcileError("SourceVersionDiffers", message)
+        raise ReconcileError("SourceVersionMismatch", message)
 
 
 def _record_upgrade(ctx: ClusterReconcileContext, live: Object) -> MajorVersionChange | None:
@@ -109,14 +110,14 @@ async def apply_parameters(ctx: ClusterReconcileContext) -> None:
     plan = parameters.plan_parameters(ctx.desired.settings.postgresql_config or {}, live)
     if plan.apply is not None:
         body = parameters.build_apply_body(plan.apply, live)
-        with translate_write_errors("spec.postgresqlConfig", "ParametersRefused"):
+        with translate_write_errors("spec.postgresqlConfig", "ParametersRejected"):
             ctx.live = await ctx.deps.kube.apply(
                 CNPG_CLUSTERS, live.name, live.namespace, body, field_manager=parameters.PARAMETERS_MANAGER
             )
         ctx.changed = True
     if plan.conflicts:
-        raise ReconcileError("ParametersContested", "; ".join(map(str, plan.conflicts)))
-    ctx.status.set_true(PARAMETERS_APPLIED, "ParametersApplied", "parameters are as declared")
+        raise ReconcileError("ParametersConflict", "; ".join(map(str, plan.conflicts)))
+    ctx.status.set_true(PARAMETERS_APPLIED, "ParametersApplied", "the parameters are up to date")
 
 
 def observe_cnpg_cluster(ctx: ClusterReconcileContext) -> ClusterHealth | None:
@@ -176,7 +177,7 @@ def update_upgrade_history(
     kept = tuple(each for each in earlier if each)
     if upgrade is not None:
         return (*kept, *_latest_upgrade_entries(last, upgrade, now))[-MAX_UPGRADE_HISTORY:]
-    if last is None or last.phase == "Held":
+    if last is None or last.phase == "Blocked":
         # A blocked upgrade is no longer requested.
         return kept
     if last.phase == "Upgrading" and str(major) == last.target_pg_version:
@@ -189,7 +190,7 @@ def _latest_upgrade_entries(
 ) -> tuple[MajorUpgradeStatus, ...]:
     version_pair = (str(upgrade.from_), str(upgrade.to))
     same = last is not None and (last.source_pg_version, last.target_pg_version) == version_pair
-    phase = "Held" if upgrade.blocker else "Upgrading"
+    phase = "Blocked" if upgrade.blocker else "Upgrading"
     if last is not None and same and last.phase == phase:
         return (last,)
     new = MajorUpgradeStatus.model_validate(
@@ -200,4 +201,4 @@ def _latest_upgrade_entries(
             "startedAt": None if upgrade.blocker else now,
         }
     )
-    return (new,) if last is None or last.phase == "Held" else (last, new)
+    return (new,) if last is None or last.phase == "Blocked" else (last, new)

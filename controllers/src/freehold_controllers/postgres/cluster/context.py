@@ -73,7 +73,7 @@ class ClusterReconcileContext:
     def desired(self) -> EffectiveSpec:
         """`effective`, for steps that run after it is resolved."""
         if self.effective is None:
-            raise RuntimeError("a step was taken before it was known what the cluster comes to")
+            raise RuntimeError("the desired state has not been computed yet")
         return self.effective
 
     @property
@@ -89,7 +89,9 @@ class ClusterReconcileContext:
         """
         live = self.owned_cluster
         if live is None or self.owned_uid != live.uid:
-            raise ReconcileError("ClusterNotReady", "there is no CloudNativePG Cluster of ours yet", waiting=True)
+            raise ReconcileError(
+                "ClusterNotReady", "the CloudNativePG Cluster has not been created or adopted yet", waiting=True
+            )
         return live
 
     @property

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.resource import ResourceType
+from freehold.base.text import pluralize
 from freehold.catalog.resolve import account_from_object
 from freehold.claims.model import Holder
 from freehold.kube.errors import NotServed
@@ -33,7 +34,7 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
     """
     ctx.status.update(phase="Deleting")
     if ctx.resource.spec.get("paused"):
-        raise ReconcileError("ReconcilePaused", "spec.paused is true: set it to false to have the cluster deleted")
+        raise ReconcileError("ReconcilePaused", "spec.paused is true; set it to false to delete the cluster")
     await _require_unused(ctx)
     claim = await ctx.deps.store.read(cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name).hash)
     claimed = False
@@ -50,7 +51,7 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
         # A crash may have prevented recording ownership, which is needed to reclaim the Cluster later.
         await ctx.record_ownership(ctx.owned_cluster)
     if not delete_data:
-        with translate_write_errors("what is retained"):
+        with translate_write_errors("a retained object"):
             await _orphan_children(ctx, provisioner)
     if claimed and (ctx.owned_uid is None or (served and ctx.owned_uid != (ctx.live and ctx.live.uid))):
         if ctx.owned_uid is not None:
@@ -71,7 +72,8 @@ async def _require_unused(ctx: ClusterReconcileContext) -> None:
     if users:
         listed = ", ".join(sorted(users)[:_MAX_LISTED_DATABASES])
         raise ReconcileError(
-            "DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {listed}"
+            "DatabasesRemain",
+            (f"deletion is blocked by {pluralize(len(users), 'PostgresDatabase')} on this cluster: {listed}"),
         )
 
 
@@ -112,8 +114,8 @@ async def _read_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner, 
         if not required:
             return False
         message = (
-            f"the API server knows no {resource_type.crd_name}, so its data can't be deleted: install {provisioner.name}, or "
-            "set spec.clusterDeletionPolicy to Retain"
+            f"CRD {resource_type.crd_name} is not installed, so the data cannot be deleted; install "
+            f"{provisioner.name}, or set spec.clusterDeletionPolicy to Retain"
         )
         raise ReconcileError("ProvisionerNotInstalled", message) from error
     return True

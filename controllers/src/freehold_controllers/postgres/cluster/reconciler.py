@@ -72,7 +72,7 @@ class ClusterReconciler:
         health = await self._run_steps(ctx)
         await ctx.status.write()
         if ctx.status.retry:
-            raise RetryableError(f"{key} isn't as declared yet")
+            raise RetryableError(f"{key} has not converged yet")
         return Result(interval=health.requeue_after + timedelta(seconds=1) if health and health.requeue_after else None)
 
     async def _finalize(self, ctx: ClusterReconcileContext) -> ReconcileOutcome:
@@ -81,12 +81,14 @@ class ClusterReconciler:
         try:
             if await delete.finalize_cluster(ctx, self._provisioner):
                 return Result()
-            ctx.status.conditions[READY] = ConditionUpdate("False", "Deleting", "it is deleted", waiting=True)
+            ctx.status.conditions[READY] = ConditionUpdate(
+                "False", "Deleting", "the cluster is being deleted", waiting=True
+            )
         except ReconcileError as error:
             ctx.status.set_error(READY, error)
         await ctx.status.write()
         if ctx.status.retry:
-            raise RetryableError(f"{ctx.key} can't be let go yet")
+            raise RetryableError(f"the deletion of {ctx.key} is not complete")
         return Result()
 
     async def _run_steps(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
@@ -111,7 +113,7 @@ class ClusterReconciler:
         ctx.live = await self._read_cluster(ctx)
         ctx.effective = await self._resolve_effective(ctx)
         if ctx.spec.paused:
-            raise ReconcileError(PAUSED, "spec.paused is true: nothing is changed before it is false again")
+            raise ReconcileError(PAUSED, "spec.paused is true; set it to false to resume reconciliation")
         ctx.status.resource = await finalizers.add(self._deps.kube, CLUSTERS, ctx.resource, self._deps.manager)
         identity = cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name)
         holder = Holder.of(CLUSTERS, ctx.resource)
@@ -126,29 +128,25 @@ class ClusterReconciler:
         try:
             return await ctx.children.get(resource_type, ctx.owner.name, ctx.owner.namespace)
         except NotServed as error:
-            message = f"the API server knows no {resource_type.crd_name}: install {self._provisioner.name}"
+            message = f"CRD {resource_type.crd_name} is not installed; install {self._provisioner.name}"
             raise ReconcileError("ProvisionerNotInstalled", message) from error
 
     async def _resolve_effective(self, ctx: ClusterReconcileContext) -> EffectiveSpec:
         try:
             spec = ctx.spec
         except ValidationError as error:
-            raise ReconcileError(
-                "InvalidConfiguration", f"the manifest can't be used: {format_validation_error(error)}"
-            ) from error
+            raise ReconcileError("InvalidConfiguration", f"invalid spec: {format_validation_error(error)}") from error
         ctx.watch(CLUSTER_CLASSES.kind, spec.class_, "")
         try:
             class_ = await self._deps.kube.get(CLUSTER_CLASSES, spec.class_)
         except NotFound as error:
-            message = (
-                f"spec.class: there is no PostgresClusterClass {spec.class_}: apply it; this goes on by itself then"
-            )
+            message = f"spec.class: PostgresClusterClass {spec.class_} not found; create it"
             raise ReconcileError("ClusterClassNotFound", message) from error
         try:
             merged = effective.merge_with_class(class_.parsed(PostgresClusterClassSpec), spec)
         except ValidationError as error:
             raise ReconcileError(
-                "InvalidConfiguration", f"its class can't be used: {format_validation_error(error)}"
+                "InvalidConfiguration", f"invalid PostgresClusterClass: {format_validation_error(error)}"
             ) from error
         subject = Subject(cluster.CLUSTER, ctx.resource, spec, parents={class_.key: class_})
         # The errors of the merged spec include those of the cluster's own settings, so they are reported first.
@@ -162,7 +160,7 @@ class ClusterReconciler:
         status.conditions[AVAILABLE] = _available_condition(health)
         unmet = _first_unmet_condition(ctx, self._provisioner.steps)
         if unmet is None and health is not None and health.settled:
-            message = "the cluster is as declared"
+            message = "the cluster is up to date"
             status.set_true(CONVERGED, "Converged", message)
             status.update(converged_generation=ctx.resource.generation)
         elif unmet is None or (unmet.waiting and health is not None and not health.settled):
@@ -186,7 +184,7 @@ def _available_condition(health: ClusterHealth | None) -> ConditionUpdate:
 
 def _unsettled_condition(health: ClusterHealth | None) -> ConditionUpdate:
     if health is None:
-        message = "it has no servers yet"
+        message = "the cluster has no instances yet"
         return ConditionUpdate("False", "ClusterNotReady", message, waiting=True)
     waiting = health.severity is PhaseSeverity.NONE
     return ConditionUpdate("False", health.reason, health.message, waiting=waiting)

@@ -43,7 +43,7 @@ def _build_restore_source(source: BootstrapFrom) -> RestoreSource:
     )
 
 
-CREDENTIALS_SWEPT = "CredentialsSwept"
+CREDENTIALS_RESET = "CredentialsReset"
 """Condition type, set only on restored clusters."""
 
 _BLOCKER_GRACE_SECONDS = 0.2
@@ -67,8 +67,8 @@ async def sweep_credentials(ctx: ClusterReconcileContext) -> None:
             await get_primary_client(ctx.deps, ctx.key, ctx.status.current, CnpgCluster(ctx.children, live))
         )
         ctx.status.update(restore=restore.model_copy(update={"credential_sweep": completed_sweep(live.uid)}))
-    message = "the roles that came with the data have lost password and log-in"
-    ctx.status.set_true(CREDENTIALS_SWEPT, "UnmanagedRolesSweepDone", message)
+    message = "removed the passwords and LOGIN from the restored roles"
+    ctx.status.set_true(CREDENTIALS_RESET, "UnmanagedRolesSweepDone", message)
 
 
 async def sweep_roles(primary: PrimaryClient) -> None:

@@ -38,18 +38,18 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
         if not (ctx.live and cluster.archives_wal(ctx.live)):
             with suppress(NotServed):
                 await ctx.children.delete_if_owned(OBJECT_STORES, ctx.names.object_store, ctx.owner, retained=True)
-        message = "nothing is written to object storage, or read from it"
+        message = "the cluster does not use object storage"
         ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreDisabled", message)
         return
     try:
         await ctx.children.ensure(OBJECT_STORES, desired, backups.OBJECT_STORE_FIELDS, child_ownership(ctx.owner))
     except NotServed as error:
         message = (
-            f"the API server knows no {OBJECT_STORES.crd_name}: install the Barman Cloud plugin of CloudNativePG, "
-            "or have no backups in object storage"
+            f"CRD {OBJECT_STORES.crd_name} is not installed; install the Barman Cloud plugin for CloudNativePG, "
+            "or disable backups to object storage"
         )
         raise ReconcileError("ObjectStoreNotInstalled", message) from error
-    ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreConfigured", "it is as declared")
+    ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreConfigured", "the object store is up to date")
 
 
 async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
@@ -69,16 +69,18 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
         )
     )
     if not enabled:
-        ctx.status.set_true(POOLER_READY, "PoolerDisabled", "there is none")
+        ctx.status.set_true(POOLER_READY, "PoolerDisabled", "the connection pooler is disabled")
         return
     for each in live_poolers:
         if each.status.get("phase") == "failed":
-            raise ReconcileError("PoolerFailed", f"CloudNativePG says of {each.name}: {each.status.get('phaseReason')}")
+            raise ReconcileError("PoolerFailed", f"pooler {each.name} failed: {each.status.get('phaseReason')}")
     if waiting := [each.name for each in live_poolers if (each.status.get("instances") or 0) < each.spec["instances"]]:
-        raise ReconcileError("PoolerCreating", f"CloudNativePG makes {', '.join(waiting)}", waiting=True)
+        raise ReconcileError("PoolerCreating", f"CloudNativePG is creating {', '.join(waiting)}", waiting=True)
     if not cluster.certificate_covers_poolers(ctx.desired, live):
-        raise ReconcileError("PoolerSANsPending", "the server's certificate doesn't name the poolers yet", waiting=True)
-    ctx.status.set_true(POOLER_READY, "AllInstancesReady", "all poolers are there")
+        raise ReconcileError(
+            "PoolerSANsPending", "the server certificate does not include the pooler names yet", waiting=True
+        )
+    ctx.status.set_true(POOLER_READY, "AllInstancesReady", "all poolers are ready")
 
 
 async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
@@ -95,17 +97,17 @@ async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
         backup_status=BackupStatus.model_validate({backends[each.name]: _schedule_status(each) for each in schedules})
     )
     if ctx.desired.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
-        raise ReconcileError("ObjectStoreNotReady", "backups wait for their object storage", waiting=True)
+        raise ReconcileError("ObjectStoreNotReady", "waiting for the object store", waiting=True)
     if ctx.desired.archive and (failure := cluster.archiving_error(ctx.require_owned_cluster())):
         message = (
-            f"the log isn't archived, and fills the volumes ({failure}): see to the credentials of the object storage, "
-            f"and that no other cluster named {ctx.owner.name} has archived there"
+            f"WAL archiving is failing, so the volumes will fill up ({failure}); check the object storage "
+            f"credentials, and that no other cluster named {ctx.owner.name} has used this archive"
         )
-        raise ReconcileError("ArchivingFails", message)
+        raise ReconcileError("ArchivingFailed", message)
     if schedules:
         ctx.status.set_true(BACKUP_READY, "BackupConfigured", "backups are scheduled")
     else:
-        ctx.status.set_true(BACKUP_READY, "BackupDisabled", "none are taken")
+        ctx.status.set_true(BACKUP_READY, "BackupDisabled", "backups are disabled")
 
 
 async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
@@ -123,9 +125,9 @@ async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
     ctx.status.update(resources=resources.model_copy(update={"config_map_ref": reference}))
     if connectivity.ca_secret_name(ctx.require_owned_cluster()) is None:
         raise ReconcileError(
-            "CertificatesPending", "CloudNativePG hasn't made the server's certificate yet", waiting=True
+            "CertificatesPending", "CloudNativePG has not issued the server certificate yet", waiting=True
         )
-    message = f"ConfigMap {result.live.name} says where the cluster is reached"
+    message = f"ConfigMap {result.live.name} contains the cluster endpoints"
     ctx.status.set_true(CONFIG_MAPS_READY, "ConfigMapReconciled", message)
 
 
@@ -159,13 +161,13 @@ def _schedule_status(live: Object) -> ScheduleStatus:
     return ScheduleStatus.model_validate({"enabled": not live.spec.get("suspend"), **times})
 
 
-REQUESTS_DONE = "RequestsDone"
+OPERATIONS_STARTED = "OperationsStarted"
 """Condition type."""
 
 _OPERATION_EVENTS = {
-    RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG restarts the servers, one by one"),
-    SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG makes {} the primary"),
-    BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG takes a backup"),
+    RESTART_ANNOTATION: ("RestartRequested", "CloudNativePG is restarting the instances one at a time"),
+    SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG is promoting {} to primary"),
+    BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG is taking a backup"),
 }
 """Event reason and message for each annotation."""
 
@@ -187,7 +189,7 @@ async def handle_operations(ctx: ClusterReconcileContext) -> None:
             errors.append(error)
     if errors:
         raise ReconcileError.combine(errors)
-    ctx.status.set_true(REQUESTS_DONE, "NothingAsked", "all that was asked for was begun")
+    ctx.status.set_true(OPERATIONS_STARTED, "NoPendingOperations", "all requested operations have been started")
 
 
 async def _handle_operation(ctx: ClusterReconcileContext, name: str, value: str | None) -> None:
@@ -207,7 +209,7 @@ async def _start_switchover(ctx: ClusterReconcileContext, instance: str) -> None
     live, deps = ctx.require_owned_cluster(), ctx.deps
     if patch := operations.switchover_patch(live, instance, deps.now):
         if blocker := operations.switchover_blocker(live, instance):
-            raise ReconcileError("SwitchoverImpossible", blocker)
+            raise ReconcileError("InvalidSwitchoverTarget", blocker)
         ctx.live = await deps.kube.patch(
             CNPG_CLUSTERS, live.name, live.namespace, patch, subresource="status", field_manager=deps.manager
         )
@@ -218,12 +220,14 @@ async def _start_backup(ctx: ClusterReconcileContext, value: str) -> None:
     desired = operations.build_backups(ctx.desired, ctx.owner, live, value)
     if not desired:
         raise ReconcileError(
-            "BackupImpossible",
-            f"annotation {BACKUP_ANNOTATION}: backups aren't set up: set spec.backup.enabled",
+            "BackupNotConfigured",
+            f"annotation {BACKUP_ANNOTATION}: backups are disabled; set spec.backup.enabled to true",
         )
     # A failed Backup is never retried, so wait until it can succeed.
     if ctx.spec.hibernated or not ctx.status.conditions[OBJECT_STORE_READY].is_true:
-        message = f"annotation {BACKUP_ANNOTATION}: it waits until the cluster is awake and has its object storage"
+        message = (
+            f"annotation {BACKUP_ANNOTATION}: waiting until the cluster is not hibernated and its object store is ready"
+        )
         raise ReconcileError("BackupPending", message, waiting=True)
     for each in desired:
         with suppress(AlreadyExists):
@@ -255,4 +259,4 @@ async def reconcile_superuser_secret(ctx: ClusterReconcileContext) -> None:
         await ctx.children.ensure(SECRETS, desired, _SUPERUSER_SECRET_FIELDS, child_ownership(ctx.owner))
     selector = KeySelector(name=name, key="password")
     ctx.status.update(resources=resources.model_copy(update={"super_user_secret_ref": selector}))
-    ctx.status.set_true(SECRETS_READY, "SuperUserSecretReady", f"Secret {name} is there")
+    ctx.status.set_true(SECRETS_READY, "SuperUserSecretReady", f"Secret {name} is ready")

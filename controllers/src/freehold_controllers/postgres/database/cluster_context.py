@@ -67,7 +67,7 @@ class PrimaryClient:
         except SqlError as error:
             classified = classify_sqlstate(error.sqlstate, password_pending=self.password_pending)
             transient = classified.remedy is not SqlRemedy.USER_ACTION
-            reason = "ServerUnavailable" if transient else "ServerRefused"
+            reason = "ServerUnavailable" if transient else "ServerError"
             raise ReconcileError(
                 reason, f"{self.login.host}: {classified.message}", retryable=transient, waiting=transient
             ) from error
@@ -83,7 +83,7 @@ async def get_primary_client(
     """
     selector = status.resources.super_user_secret_ref if status.resources else None
     if not cnpg.available or selector is None or cnpg.ca_secret is None:
-        raise ReconcileError("ClusterNotReady", f"{cluster} has no primary now: its conditions say why", waiting=True)
+        raise ReconcileError("ClusterNotReady", f"{cluster} has no primary; see its conditions", waiting=True)
     secret, password = await _read_secret_key(cnpg, cluster.namespace, selector.name, selector.key)
     _, ca = await _read_secret_key(cnpg, cluster.namespace, cnpg.ca_secret, "ca.crt")
     return PrimaryClient(
@@ -152,7 +152,7 @@ class ClusterContext:
         self.key = key
         self.resource = resource
         self.cnpg_databases = CnpgDatabases(children, key)
-        message = f"spec.clusterRef: there is no {key}: apply it; this goes on by itself then"
+        message = f"spec.clusterRef: {key} not found; create it"
         self.state: ReachableServer | ReconcileError = ReconcileError("ClusterNotFound", message, waiting=True)
         self.data_gone = True
         self.endpoints: Mapping[str, str] = {}
@@ -192,18 +192,20 @@ class ClusterContext:
         )
         cnpg = await CnpgCluster.read(self.children, self.key)
         if cnpg is None or not ownership.is_owned_by(cnpg.live, owner):
-            raise ReconcileError("ClusterNotReady", f"{self.key} has no servers: its conditions say why", waiting=True)
+            raise ReconcileError("ClusterNotReady", f"{self.key} has no instances; see its conditions", waiting=True)
         self.data_gone = False
         if resource.spec.get("hibernated"):
             raise ReconcileError(
-                "ClusterHibernated", f"{self.key} is hibernated: set its spec.hibernated to false", waiting=True
+                "ClusterHibernated", f"{self.key} is hibernated; set its spec.hibernated to false", waiting=True
             )
         status = PostgresStatusWriter(self.deps, CLUSTERS, PostgresClusterStatus, resource)
         primary = await get_primary_client(self.deps, self.key, status.before, cnpg)
         restore = status.before.restore
         if restore and statements.is_sweep_due(restore.credential_sweep, cnpg.live.uid):
             raise ReconcileError(
-                "ClusterNotReady", f"{self.key} was restored, and its old roles aren't swept yet", waiting=True
+                "ClusterNotReady",
+                (f"{self.key} was restored, and the passwords of its old roles have not been removed yet"),
+                waiting=True,
             )
         config_map = await self.children.get(
             CONFIG_MAPS, ClusterNames(resource.namespace, resource.name).config_map, resource.namespace

@@ -90,7 +90,7 @@ class CnpgCluster:
             Conflict: The Cluster changed concurrently.
         """
         if patch := merged.build_patch(self.live):
-            with translate_write_errors("the list of roles"):
+            with translate_write_errors("the managed roles"):
                 self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
 
     @property

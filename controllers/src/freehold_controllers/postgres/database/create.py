@@ -38,9 +38,12 @@ def require_template_allowed(resource: DatabaseResource, template: str | None) -
         ReconcileError: The resource may not copy the template.
     """
     if template is not None and not _may_copy(resource.cluster, resource, template):
-        remedy = "have its owner set isTemplate, or list this database anew with another template"
+        remedy = (
+            "ask its owner to set isTemplate, or remove this database from the spec and add it with another template"
+        )
         raise ReconcileError(
-            "TemplateNotAllowed", f"template: {template} is no template, nor this resource's: {remedy}"
+            "TemplateNotAllowed",
+            (f"template: {template} is not a template and does not belong to this resource; {remedy}"),
         )
 
 
@@ -68,8 +71,8 @@ def _may_copy(cluster: ClusterContext, resource: DatabaseResource | None, templa
 
 
 _UNOWNED_REASONS = {
-    OwnershipState.FOREIGN: ("ResourceAlreadyExists", "is there already and isn't ours"),
-    OwnershipState.REPLACED: ("Replaced", "was dropped and made anew by somebody else"),
+    OwnershipState.FOREIGN: ("ResourceAlreadyExists", "already exists and is not managed by this resource"),
+    OwnershipState.REPLACED: ("Replaced", "was dropped and recreated outside Freehold"),
 }
 
 
@@ -124,16 +127,18 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         database.update_status(database_ref=None)
         if conflict := cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
-                "OwnershipConflict", f"it is managed by {conflict}: choose another name, or have that let go of it"
+                "OwnershipConflict",
+                (f"it is managed by {conflict}; choose another name, or remove it from that resource"),
             )
         if states[key] is not OwnershipState.ABSENT or not claims.has_create_attempt(key):
             # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
             await cnpg_databases.delete_if_owned(database.names, database.owner)
     if states[key] is OwnershipState.MISSING:
         remedy = (
-            "restore it and set adoptionPolicy to adopt, or take it out of the spec and list it anew to have it empty"
+            "restore it and set adoptionPolicy to adopt, or remove it from the spec and add it again to create "
+            "an empty database"
         )
-        raise ReconcileError("ExternalObjectMissing", f"somebody has dropped it: {remedy}")
+        raise ReconcileError("ExternalObjectMissing", f"it was dropped outside Freehold; {remedy}")
     _require_unlisted(database, entry, states)
     _require_unprivileged(database, entry, states)
     foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
@@ -142,12 +147,12 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         description, (reason, problem) = f"{each[0].lower()} {each[1]}", _UNOWNED_REASONS[states[each]]
         if entry.adoption_policy != "adopt":
             raise ReconcileError(
-                reason, f"{description} {problem}: choose another name, or set adoptionPolicy to adopt"
+                reason, f"{description} {problem}; choose another name, or set adoptionPolicy to adopt"
             )
         if denial:
             raise ReconcileError("AdoptionNotAllowed", denial)
         await claims.record_ownership(each, "adopted")
-        database.record_event("ResourcesAdopted", f"{description} was taken over")
+        database.record_event("ResourcesAdopted", f"adopted {description}")
     if states[key] is OwnershipState.OWNED:
         await claims.set_drop_intent(key, drop=False)
 
@@ -164,8 +169,10 @@ def _require_unlisted(
         )
         secret = secrets.cnpg_secret_name(entry, database.names, role_type)
         if not ours and server.cnpg.listed_secret(role) not in (None, secret):
-            remedy = "choose another name, or have it taken out there"
-            raise ReconcileError("OwnershipConflict", f"somebody lists role {role} in {server.cnpg.live.key}: {remedy}")
+            remedy = "choose another name, or remove that entry"
+            raise ReconcileError(
+                "OwnershipConflict", (f"role {role} is already listed in {server.cnpg.live.key}; {remedy}")
+            )
 
 
 def _require_unprivileged(
@@ -181,11 +188,10 @@ def _require_unprivileged(
             and database.cluster.server().observed[ROLE_CLASS, role].privileged
         ):
             problem = (
-                "is there already, with powers over the server or as a member of another role, and isn't adopted so"
+                "already exists and cannot be adopted, because it has server-wide privileges or is a member of "
+                "another role"
             )
-            raise ReconcileError(
-                "PrivilegedRole", f"{field}: {role} {problem}: choose another name, or have these revoked"
-            )
+            raise ReconcileError("PrivilegedRole", f"{field}: {role} {problem}; choose another name, or revoke them")
 
 
 def _require_roles_ready(database: DatabaseContext) -> None:
@@ -199,7 +205,7 @@ def _require_roles_ready(database: DatabaseContext) -> None:
     if not pending:
         return
     readiness = roles.role_readiness(database.parent.role_owner, pending, server.status.current.managed_roles_status)
-    message = f"CloudNativePG sets the password of {', '.join(pending)}" if readiness.ready else readiness.message
+    message = f"CloudNativePG is setting the password of {', '.join(pending)}" if readiness.ready else readiness.message
     reason = roles.WAITING_FOR_CNPG if readiness.ready else readiness.reason
     raise server.roles_error or ReconcileError(
         reason, message, retryable=True, waiting=reason == roles.WAITING_FOR_CNPG
@@ -228,14 +234,12 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
         if drift and progress.done:
             # CloudNativePG reconciles each generation only once, so recreate the Database object.
             await cnpg_databases.delete_if_owned(names, owner)
-            raise ReconcileError(
-                "DriftDetected", f"it has lost {', '.join(drift)}, and is asked for anew", waiting=True
-            )
+            raise ReconcileError("DriftDetected", f"restoring {', '.join(drift)}", waiting=True)
         progress = await cnpg_databases.ensure(entry, names, owner, granted=database.status.database_ref is not None)
     if progress.failed:
         raise ReconcileError("DatabaseReconcileFailed", progress.message)
     if observed is None or not progress.done:
-        raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it isn't there yet", waiting=True)
+        raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it has not been created yet", waiting=True)
 
 
 async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition) -> Catalog:
@@ -254,7 +258,7 @@ async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinitio
         observed = await read_catalog()
         if remaining := access.corrective_statements(observed):
             raise ReconcileError(
-                "PrivilegesGrantFailed", f"this is without effect, or was undone at once: {remaining[0]}"
+                "PrivilegesGrantFailed", f"this statement had no effect or was reverted immediately: {remaining[0]}"
             )
         if database.status.database_ref is not None:
             database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))

@@ -29,12 +29,14 @@ async def prepare_removal(database: DatabaseContext) -> None:
     )
     if isinstance(cluster.state, ReconcileError):
         if should_drop:
-            message = f"it can't be dropped now, but can be left by deletionPolicy Retain: {cluster.state}"
+            message = f"it cannot be dropped now: {cluster.state}; to keep it instead, set deletionPolicy to Retain"
             raise ReconcileError("DeleteBlocked", message, retryable=cluster.state.retryable)
     else:
         await database.resolve_ownership()
     if await cluster.cnpg_databases.delete_if_owned(database.names, database.owner) and should_drop:
-        raise ReconcileError("Deleting", "the provisioner lets go of it, so as not to make it anew", waiting=True)
+        raise ReconcileError(
+            "Deleting", "waiting for the provisioner to release it, so that it is not recreated", waiting=True
+        )
     if should_drop and await _drop_database(database):
         database.request_roles(without=moved)
         _request_role_drop(database, database.roles)
@@ -54,7 +56,7 @@ async def finish_removal(database: DatabaseContext) -> None:
     if not retained:
         await database.claims.release([database.key])
     elif not database.parent.resource.deleting and database.key in database.claims.held:
-        database.record_event("Retained", "it is no longer listed, and stays with its roles and Secrets")
+        database.record_event("Retained", "it was removed from the spec and is retained with its roles and Secrets")
     database.removed = True
 
 
@@ -130,13 +132,14 @@ async def _drop_database(database: DatabaseContext) -> bool:
     if claims.ownership_state(database.key) is OwnershipState.OWNED:
         if conflict := database.cluster.cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
-                "DeleteBlocked", f"{conflict} asks for it, too: delete that, or set deletionPolicy to Retain"
+                "DeleteBlocked",
+                (f"it is also managed by {conflict}; delete that resource, or set deletionPolicy to Retain"),
             )
         await claims.set_drop_intent(database.key, drop=True)
         # DROP takes a name, not an OID, so observe again immediately before the statement.
         observed = (await server.primary.observe()).get(database.key)
         if observed is None or observed != database.observed:
-            raise ReconcileError("Deleting", "it has just changed, and is looked at anew", retryable=True, waiting=True)
+            raise ReconcileError("Deleting", "it changed during the reconcile; retrying", retryable=True, waiting=True)
         for statement in statements.drop_database_statements(database.status.name, template=observed.template):
             await server.primary.execute([statement])
         database.record_event("Dropped", "it was dropped")
@@ -161,7 +164,9 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
     for role in sorted(remaining):
         if database.roles[role].exists:
             raise ReconcileError(
-                "Deleting", f"role {role} goes once it owns no database, and this one has its owner", waiting=True
+                "Deleting",
+                (f"role {role} will be dropped when it no longer owns a database and this database has its new owner"),
+                waiting=True,
             )
         if roles_status and role in (roles_status.failed or ()) and _owns_role(database, role):
             # CloudNativePG retries only when the Cluster changes, not when the dependent objects are gone.
@@ -169,9 +174,9 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
                 await server.primary.execute([statements.drop_role_statement(role)])
             except ReconcileError as error:
                 raise ReconcileError(
-                    "RoleCleanupBlocked", f"role {role} can't be dropped: {error}", retryable=error.retryable
+                    "RoleCleanupBlocked", f"cannot drop role {role}: {error}", retryable=error.retryable
                 ) from error
     if remaining:
         raise server.roles_error or ReconcileError(
-            "Deleting", f"roles are being dropped: {', '.join(sorted(remaining))}", retryable=True, waiting=True
+            "Deleting", f"dropping roles: {', '.join(sorted(remaining))}", retryable=True, waiting=True
         )

@@ -117,7 +117,7 @@ def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, A
     except ReconcileError as error:
         resource.blocked = error
     except ApiError as error:
-        resource.blocked = ReconcileError("Refused", error.message, retryable=True)
+        resource.blocked = ReconcileError("Rejected", error.message, retryable=True)
         if not isinstance(error, Forbidden | Invalid):
             failed[resource] = error
 
@@ -129,16 +129,12 @@ async def _prepare(resource: DatabaseResource) -> None:
         if cluster.resource:
             cluster.resource.parsed(PostgresClusterSpec)
     except ValidationError as error:
-        raise ReconcileError(
-            "InvalidConfiguration", f"a manifest can't be used: {format_validation_error(error)}"
-        ) from error
+        raise ReconcileError("InvalidConfiguration", f"invalid spec: {format_validation_error(error)}") from error
     await resource.claims.load()
     await _collect_databases(resource, spec)
     if spec.paused or cluster.paused:
         paused_field = "spec.paused" if spec.paused else f"spec.paused of {cluster.key}"
-        raise ReconcileError(
-            PAUSED, f"{paused_field} is true: nothing is changed before it is false again", waiting=True
-        )
+        raise ReconcileError(PAUSED, f"{paused_field} is true; set it to false to resume reconciliation", waiting=True)
     if resource.resource.deleting:
         await _mark_for_removal(resource)
     elif denial := await _admission_error(resource, spec):
@@ -299,13 +295,13 @@ def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
 
 
 _SUCCESS_REASONS = {
-    CLAIMED: ("ClaimsHeld", "no other resource has its databases and roles"),
-    SECRETS_READY: ("SecretsCreated", "all roles have their Secrets"),
-    ROLES_READY: ("RolesAvailable", "all roles have the passwords of their Secrets"),
-    DATABASES_READY: ("DatabasesAvailable", "all databases are as declared"),
-    PRIVILEGES_READY: ("PrivilegesGranted", "all privileges are as declared"),
-    CONFIG_MAPS_READY: ("ConfigMapsCreated", "all databases have their ConfigMaps"),
-    CLEANED_UP: ("NothingLeft", "nothing is left of what is no longer declared"),
+    CLAIMED: ("ClaimsAcquired", "all databases and roles are claimed by this resource"),
+    SECRETS_READY: ("SecretsCreated", "the Secrets of all roles exist"),
+    ROLES_READY: ("RolesAvailable", "all role passwords match their Secrets"),
+    DATABASES_READY: ("DatabasesAvailable", "all databases are up to date"),
+    PRIVILEGES_READY: ("PrivilegesGranted", "all privileges are up to date"),
+    CONFIG_MAPS_READY: ("ConfigMapsCreated", "the ConfigMaps of all databases exist"),
+    CLEANED_UP: ("CleanupComplete", "no removed database or role is waiting for cleanup"),
 }
 """Reason and message of each step's condition when it is true."""
 
@@ -317,7 +313,7 @@ def _summarize_status(resource: DatabaseResource) -> None:
     if unreachable:
         status.set_error(CLUSTER_READY, unreachable)
     else:
-        status.set_true(CLUSTER_READY, "ClusterAvailable", f"{resource.cluster.key} answers")
+        status.set_true(CLUSTER_READY, "ClusterAvailable", f"{resource.cluster.key} is available")
     errors = [each for type_ in _SUCCESS_REASONS if (each := _set_step_condition(resource, type_))]
     paused = resource.blocked is not None and resource.blocked.reason == PAUSED
     if not paused:
@@ -330,11 +326,11 @@ def _summarize_status(resource: DatabaseResource) -> None:
     if error:
         status.set_error(CONVERGED, error)
     else:
-        status.set_true(CONVERGED, "Converged", "all is as declared")
+        status.set_true(CONVERGED, "Converged", "the resource is up to date")
         status.update(converged_generation=obj.generation)
     usable = not (unreachable or obj.deleting) and all(each.status.ready for each in resource.databases)
     if error is None or (paused and usable):
-        status.set_true(READY, "DatabasesAvailable", "all databases can be used")
+        status.set_true(READY, "DatabasesAvailable", "all databases are available")
         status.update(phase=Phase.READY)
         return
     status.set_error(READY, error)

@@ -42,7 +42,7 @@ async def reconcile_config_map(database: DatabaseContext, entry: DatabaseDefinit
     """
     cluster = database.cluster
     if not cluster.endpoints:
-        raise ReconcileError("ClusterNotReady", f"{cluster.key} has no ConfigMap: its conditions say why", waiting=True)
+        raise ReconcileError("ClusterNotReady", f"{cluster.key} has no ConfigMap; see its conditions", waiting=True)
     desired = secrets.build_database_config_map(entry, database.names, cluster.endpoints, database.owner)
     database.update_status(
         config_map_ref=LocalReference(name=(await _ensure_child(database, CONFIG_MAPS, desired)).name)
@@ -89,7 +89,7 @@ async def _ensure_generated_secret(database: DatabaseContext, role_type: RoleTyp
         live = await database.cluster.children.patch(
             SECRETS, live, secrets.rotation_patch(live, password, rotation_token)
         )
-        database.record_event("PasswordRotated", f"role {role} gets a new password")
+        database.record_event("PasswordRotated", f"rotated the password of role {role}")
     if names.cross_namespace:
         await _ensure_child(database, SECRETS, secrets.build_application_copy(live, names, role_type, owner))
     return live

@@ -166,7 +166,7 @@ class ProvisionerWrite(AtomicStatus):
 class MajorUpgradeStatus(AtomicStatus):
     """Status of a major version upgrade."""
 
-    phase: Literal["Held", "Upgrading", "Completed", "Failed"]
+    phase: Literal["Blocked", "Upgrading", "Completed", "Failed"]
     """Phase of the upgrade. Held means that the upgrade is blocked."""
     source_pg_version: str
     """Major version before the upgrade."""
@@ -291,9 +291,11 @@ class PostgresClusterSpec(ClusterSettings):
     """Stops all instances and keeps their volumes. Defaults to false."""
     paused: bool = False
     """Pauses reconciliation. No changes are made while this is true."""
-    tls: Opaque | None = unsupported("certificates are CloudNativePG's own, and renewed by it; leave tls out")
+    tls: Opaque | None = unsupported("CloudNativePG issues and renews the certificates; remove tls")
     """Additional names for the server certificate."""
-    blue_green: Opaque | None = unsupported("upgrades are done in place: set postgresMajorUpgradeConfig.allow")
+    blue_green: Opaque | None = unsupported(
+        "upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead"
+    )
     """Blue/green upgrades through a second cluster."""
 
 
@@ -307,8 +309,8 @@ def namespace_denial(spec: PostgresClusterSpec, cluster: Key, namespace: str) ->
     if allows_namespace(spec, cluster.namespace, namespace):
         return None
     return (
-        f"spec.clusterRef: {cluster} isn't open to namespace {namespace}: name another one, or ask who runs it to list "
-        "that in its spec.allowedNamespaces"
+        f"spec.clusterRef: {cluster} does not allow namespace {namespace}; use another cluster, or ask its owner "
+        "to add the namespace to spec.allowedNamespaces"
     )
 
 
@@ -352,8 +354,7 @@ CLUSTER = CustomKind(
             Rule(
                 "!has(oldSelf.postgresVersion) || has(self.postgresVersion) && "
                 "int(self.postgresVersion.split('.')[0]) >= int(oldSelf.postgresVersion.split('.')[0])",
-                "postgresVersion can't go back to an older major version, and can't be taken out again: set it to what "
-                "it was, or a newer one",
+                ("postgresVersion cannot be removed or set to an older major version; keep it or use a newer version"),
                 "postgresVersion",
             ),
         ),
@@ -385,8 +386,8 @@ and Extensions"). pg_stat_statements does not reveal one role's queries to anoth
 def extension_denial(spec: PostgresClusterSpec, cluster: Key, extensions: Iterable[str] | None) -> str | None:
     """Return the reason the cluster does not allow these extensions, or None."""
     denied = sorted(set(extensions or ()).difference(ALWAYS_ALLOWED_EXTENSIONS, spec.allowed_extensions or ()))
-    remedy = "take that out, or ask who runs the cluster to list it in its spec.allowedExtensions"
-    return f"extensions: {cluster} doesn't allow {', '.join(denied)}: {remedy}" if denied else None
+    remedy = "remove it, or ask the cluster's owner to add it to spec.allowedExtensions"
+    return f"extensions: {cluster} does not allow {', '.join(denied)}; {remedy}" if denied else None
 
 
 def adoption_denial(
@@ -407,5 +408,5 @@ def adoption_denial(
     ]
     if namespace == cluster.namespace or not denied:
         return None
-    remedy = "choose other names, or ask who runs the cluster to list these in its spec.allowedAdoptions"
-    return f"adoptionPolicy: {cluster} doesn't let namespace {namespace} adopt {', '.join(denied)}: {remedy}"
+    remedy = "choose other names, or ask the cluster's owner to add them to spec.allowedAdoptions"
+    return f"adoptionPolicy: {cluster} does not allow namespace {namespace} to adopt {', '.join(denied)}; {remedy}"

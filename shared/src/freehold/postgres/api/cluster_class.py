@@ -113,14 +113,14 @@ class ClassConfig(ClusterSettings):
     model_config = settings_model_config(
         Rule(
             "!has(self.backup) || !has(self.backup.enabled) || !self.backup.enabled || has(self.backup.schedule)",
-            "backup.schedule is needed while backup.enabled is true: write when, as in 0 2 * * *",
+            "backup.schedule is required when backup.enabled is true, for example 0 2 * * *",
             "backup",
         ),
         Rule(
             "!has(self.monitoring) || !has(self.monitoring.connectionPoolerMetrics) || "
             "!self.monitoring.connectionPoolerMetrics.enabled || "
             "has(self.connectionPooler) && has(self.connectionPooler.enabled) && self.connectionPooler.enabled",
-            "monitoring.connectionPoolerMetrics needs connectionPooler.enabled: there is nothing to scrape without",
+            "monitoring.connectionPoolerMetrics requires connectionPooler.enabled",
             "monitoring",
         ),
     )
@@ -182,7 +182,7 @@ class PostgresClusterClassSpec(Model):
     """
     cnpg: CnpgConfig | None = None
     """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
-    tls: Opaque | None = unsupported("certificates are CloudNativePG's own, and renewed by it; leave tls out")
+    tls: Opaque | None = unsupported("CloudNativePG issues and renews the certificates; remove tls")
     """Source of the server certificates."""
 
 
@@ -224,21 +224,20 @@ CLUSTER_CLASS = CustomKind(
             *LAST_COLUMNS,
         ),
         rules=(
-            only_when(("cnpg",), f"self.provisioner == '{CNPG_GROUP}'", f"cnpg needs provisioner {CNPG_GROUP}"),
+            only_when(("cnpg",), f"self.provisioner == '{CNPG_GROUP}'", f"cnpg requires provisioner {CNPG_GROUP}"),
             Rule(
                 f"self.provisioner != '{CNPG_GROUP}' || has(self.cnpg)",
-                f"provisioner {CNPG_GROUP} needs cnpg: write cnpg: {{}}",
+                f"provisioner {CNPG_GROUP} requires cnpg; for the defaults, set cnpg: {{}}",
             ),
             Rule(
                 f"!({_POOLER_ENABLED}) || has(self.cnpg) && has(self.cnpg.connectionPooler)",
-                "config.connectionPooler.enabled needs cnpg.connectionPooler: write how poolers are set up, {} will do",
+                "config.connectionPooler.enabled requires cnpg.connectionPooler; for the defaults, set it to {}",
                 "config",
             ),
             Rule(
                 f"!({_BACKUP_ENABLED}) || has(self.cnpg) && has(self.cnpg.backup) && "
                 "(has(self.cnpg.backup.volumeSnapshot) || has(self.cnpg.backup.barmanObjectStore))",
-                "config.backup.enabled needs cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore: write where "
-                "backups go",
+                "config.backup.enabled requires cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore",
                 "config",
             ),
         ),

@@ -96,7 +96,7 @@ def grow_only_rule(field: str) -> Rule:
     new, old = value.format(f"self.{field}"), value.format(f"oldSelf.{field}")
     return Rule(
         f"!has(oldSelf.{field}) || has(self.{field}) && {new}.compareTo({old}) >= 0",
-        f"{field} can't shrink, and can't be taken out again: volumes only grow; set it to what it was, or more",
+        f"{field} cannot be reduced or removed, because volumes cannot shrink; keep or increase it",
         field,
     )
 
@@ -105,7 +105,7 @@ def positive_quantity_rule(field: str) -> Rule:
     """Return a CEL rule that requires a quantity to be greater than zero."""
     return Rule(
         f"!has(self.{field}) || quantity(string(self.{field})).isGreaterThan(quantity('0'))",
-        f"{field} must be more than 0: write a size such as 50Gi",
+        f"{field} must be greater than 0, for example 50Gi",
         field,
     )
 
@@ -122,8 +122,10 @@ NAME_PATTERN = r"^[a-z]([-a-z0-9]*[a-z0-9])?$"
 NAME_RULES = (
     Rule(
         f"size(self.metadata.name) <= {MAX_NAME_LENGTH} && self.metadata.name.matches('{NAME_PATTERN}')",
-        f"metadata.name must have at most {MAX_NAME_LENGTH} characters, begin with a small letter, and hold but small "
-        "letters, digits and hyphens: objects made for it are named after it",
+        (
+            f"metadata.name must have at most {MAX_NAME_LENGTH} characters, start with a lowercase letter, and "
+            "contain only lowercase letters, digits and hyphens, because child objects are named after it"
+        ),
     ),
 )
 
@@ -139,20 +141,22 @@ def role_name_error(name: str) -> str | None:
     A single reserved name makes CloudNativePG reject all roles of the cluster.
     """
     if name in _RESERVED_ROLES:
-        return f"{name} is a role of PostgreSQL's or CloudNativePG's own: name another one"
+        return f"role name {name} is reserved by PostgreSQL or CloudNativePG; choose another name"
     prefix = next((each for each in _RESERVED_PREFIXES if name.startswith(each)), None)
-    return f"{name} begins with {prefix}, which is reserved: name another role" if prefix else None
+    return f"role name {name} starts with the reserved prefix {prefix}; choose another name" if prefix else None
 
 
 def database_name_error(name: str) -> str | None:
     """Return an error if the database name is reserved, otherwise None."""
-    return f"{name} is a database of PostgreSQL's own: name another one" if name in _RESERVED_DATABASES else None
+    return (
+        f"database name {name} is reserved by PostgreSQL; choose another name" if name in _RESERVED_DATABASES else None
+    )
 
 
 def schema_name_error(name: str) -> str | None:
     """Return an error if the schema name is reserved, otherwise None."""
     if name in _RESERVED_SCHEMAS or name.startswith("pg_"):
-        return f"{name} is a schema of PostgreSQL's own, which is there already: take it out"
+        return f"{name} is a built-in schema of PostgreSQL; remove it"
     return None
 
 

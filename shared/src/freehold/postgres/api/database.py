@@ -105,7 +105,7 @@ class DatabasePasswordConfig(Model):
                 "(!has(self.externalROSecretRef) || "
                 "self.externalROSecretRef.name != self.externalAdminSecretRef.name && "
                 "self.externalROSecretRef.name != self.externalRWSecretRef.name)",
-                "each role needs a Secret of its own: name different ones",
+                "each role must have a different Secret",
             ),
         )
     )
@@ -122,7 +122,10 @@ class DatabaseMonitoring(Model):
     """Metrics settings for a database."""
 
     custom_queries_config_map: list[KeySelector] | None = unsupported(
-        "list them in monitoring.customQueriesConfigMap of the PostgresCluster, with target_databases naming this one",
+        (
+            "add them to monitoring.customQueriesConfigMap of the PostgresCluster, with this database in "
+            "target_databases"
+        ),
         max_length=100,
     )
     """ConfigMap keys that contain additional metrics queries."""
@@ -131,7 +134,7 @@ class DatabaseMonitoring(Model):
 def _locale_provider_rule(field: str, provider: str) -> Rule:
     return Rule(
         f"!has(self.{field}) || has(self.localeProvider) && self.localeProvider == '{provider}'",
-        f"{field} needs localeProvider {provider}",
+        f"{field} requires localeProvider {provider}",
         field,
     )
 
@@ -148,18 +151,17 @@ class DatabaseDefinition(Model):
                 "!has(self.allowConnections) || self.allowConnections || "
                 "(!has(self.extensions) || size(self.extensions) == 0) && "
                 "(!has(self.schemas) || size(self.schemas) == 0)",
-                "allowConnections: false leaves no way to see to extensions and schemas: take these out, or set it to "
-                "true",
+                "extensions and schemas require allowConnections; remove them or set it to true",
                 "allowConnections",
             ),
             Rule(
                 "!has(self.roRoleName) || self.readOnlyRole",
-                "roRoleName needs readOnlyRole: true",
+                "roRoleName requires readOnlyRole: true",
                 "roRoleName",
             ),
             Rule(
                 "!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole",
-                "passwordConfig.externalROSecretRef needs readOnlyRole: true",
+                "passwordConfig.externalROSecretRef requires readOnlyRole: true",
                 "passwordConfig",
             ),
         )
@@ -308,7 +310,7 @@ def _duplicate_role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
         for field, role in entry.role_fields.items():
             field_path = f"spec.databases[{index}].{field}"
             if role in seen:
-                yield f"{field_path}: {role} is {seen[role]}, too: name another role"
+                yield f"{field_path}: {role} is already used as {seen[role]}; choose another name"
             seen.setdefault(role, field_path)
 
 

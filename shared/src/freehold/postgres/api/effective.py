@@ -156,21 +156,23 @@ def effective_errors(effective: EffectiveSpec, name: str) -> tuple[str, ...]:
 
 def _name_errors(name: str) -> Iterator[str]:
     if (other := name.removesuffix("-pooler")) != name:
-        yield f"metadata.name: {name} would take the Services of the poolers of a cluster {other}: choose another name"
+        yield (
+            f"metadata.name: {name} conflicts with the pooler Services of a cluster named {other}; choose another name"
+        )
 
 
 def _instance_errors(effective: EffectiveSpec) -> Iterator[str]:
     if effective.cnpg.primary_update_method == "switchover" and effective.instances == 1:
         yield (
-            "spec.instances: 1 leaves no standby to switch over to, as the class has it done at updates "
-            "(cnpg.primaryUpdateMethod): set it to 2 or more"
+            "spec.instances: must be at least 2, because the class switches over to a standby during updates "
+            "(cnpg.primaryUpdateMethod)"
         )
     version, minimum = versions.parse_version(effective.version), versions.parse_version(effective.class_version)
     common = min(len(version), len(minimum))
     if version[:common] < minimum[:common]:
         yield (
-            f"spec.postgresVersion: {effective.version} is older than the class's {effective.class_version}: leave it "
-            "out, or use a class that has the older version"
+            f"spec.postgresVersion: {effective.version} is older than the class's {effective.class_version}; "
+            "remove it, or use a class with the older version"
         )
 
 
@@ -180,24 +182,21 @@ def _pooler_errors(effective: EffectiveSpec) -> Iterator[str]:
     if not pooler.enabled:
         if metrics and metrics.connection_pooler_metrics:
             yield (
-                "spec.monitoring.connectionPoolerMetrics: there is no pooler to scrape: set "
-                "spec.connectionPooler.enabled, or take it out"
+                "spec.monitoring.connectionPoolerMetrics: requires a pooler; set spec.connectionPooler.enabled, "
+                "or remove the field"
             )
         return
     if effective.cnpg.connection_pooler is None:
         yield (
-            "spec.connectionPooler.enabled: the class doesn't say how poolers are set up (cnpg.connectionPooler): set "
-            "it to false, or use another class"
+            "spec.connectionPooler.enabled: the class does not configure poolers (cnpg.connectionPooler); set it "
+            "to false, or use another class"
         )
     if pooler.read_only and effective.instances == 1:
-        yield (
-            "spec.connectionPooler.readOnly: there are no standbys with 1 instance: leave it out, or set "
-            "spec.instances to 2 or more"
-        )
+        yield ("spec.connectionPooler.readOnly: requires a standby; remove it, or set spec.instances to 2 or more")
     elif not effective.poolers:
         yield (
-            "spec.connectionPooler: it leaves no pooler over: set readWrite, or readOnly with 2 instances or more, "
-            "or set enabled to false"
+            "spec.connectionPooler: no pooler is selected; set readWrite, set readOnly with at least 2 "
+            "instances, or set enabled to false"
         )
 
 
@@ -205,10 +204,10 @@ def _backup_errors(effective: EffectiveSpec) -> Iterator[str]:
     if not effective.backup_enabled:
         return
     if not (effective.settings.backup and effective.settings.backup.schedule):
-        yield "spec.backup.schedule: it is needed while backups are enabled: write when, as in 0 2 * * *"
+        yield "spec.backup.schedule: required when backups are enabled, for example 0 2 * * *"
     if not (effective.snapshots or effective.archive):
         yield (
-            "spec.backup.enabled: the class doesn't say where backups go (cnpg.backup): set it to false, or use "
+            "spec.backup.enabled: the class has no backup destination (cnpg.backup); set it to false, or use "
             "another class"
         )
 
@@ -220,21 +219,21 @@ def _source_errors(effective: EffectiveSpec, name: str) -> Iterator[str]:
     yield from recovery.bootstrap_source_errors(source)
     if source.archive and effective.object_store is None:
         yield (
-            "spec.bootstrapFrom: the class has no object storage to read from (cnpg.backup.barmanObjectStore): use a "
-            "class that has the one where the backups are"
+            "spec.bootstrapFrom: the class has no object storage (cnpg.backup.barmanObjectStore); use a class "
+            "with the storage that contains the backups"
         )
     if source.archive == name and effective.archive:
         yield (
-            f"spec.bootstrapFrom: {name} would archive on top of the archive that it reads: give the new cluster "
-            "another name, or set spec.backup.enabled to false"
+            f"spec.bootstrapFrom: {name} would write to the archive that it is restored from; choose another name "
+            "for the new cluster, or set spec.backup.enabled to false"
         )
     if source.cluster and source.cluster.name == name:
-        yield "spec.bootstrapFrom.cluster.name: a cluster can't be copied from itself: name another one"
+        yield "spec.bootstrapFrom.cluster.name: a cluster cannot be cloned from itself; specify another cluster"
     snapshot = source.volume_snapshot
     if snapshot and snapshot.wal_storage and effective.settings.wal_storage is None:
         yield (
-            "spec.bootstrapFrom.volumeSnapshot.walStorage: there is no volume for it: set spec.walStorage to the "
-            "size of that volume"
+            "spec.bootstrapFrom.volumeSnapshot.walStorage: requires a WAL volume; set spec.walStorage to the "
+            "size of the snapshot's volume"
         )
 
 
@@ -254,7 +253,8 @@ def _shrink_error(field: str, old: str | None, new: str | None) -> str | None:
     if old is None or (new is not None and quantity.parse_quantity(new) >= quantity.parse_quantity(old)):
         return None
     return (
-        f"spec.{field}: {new or 'nothing'} is less than the {old} that there is: volumes only grow; set {old} or more"
+        f"spec.{field}: cannot be reduced from {old} to {new or 'unset'}, because volumes cannot shrink; set "
+        f"{old} or more"
     )
 
 
@@ -267,15 +267,15 @@ def _iter_warnings(effective: EffectiveSpec) -> Iterator[str]:
     synchronous = effective.synchronous
     if synchronous and synchronous.data_durability == "required" and synchronous.number == effective.instances - 1:
         yield (
-            "spec.synchronousReplication: every standby must answer, so that losing one stops all writes: lower "
-            "number, or set dataDurability to preferred"
+            "spec.synchronousReplication: every standby must confirm each commit, so losing one blocks all "
+            "writes; reduce number, or set dataDurability to preferred"
         )
     if effective.snapshots and not effective.archive:
         yield (
-            "spec.backup.enabled: snapshots alone lose what was written since the last one: use a class with "
-            "cnpg.backup.barmanObjectStore, too"
+            "spec.backup.enabled: with snapshots only, changes since the last snapshot are lost; use a class "
+            "that also has cnpg.backup.barmanObjectStore"
         )
     for index, line in enumerate(effective.settings.pg_hba or ()):
         fields = line.split()
         if "trust" in fields and fields[0] != "local":
-            yield f"spec.pgHBA[{index}]: trust lets anybody in from there without a password: use scram-sha-256"
+            yield f"spec.pgHBA[{index}]: trust allows logins without a password; use scram-sha-256"

@@ -46,8 +46,8 @@ FIXED_PARAMETERS = frozenset({
 
 _PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
 _REMEDIES: Mapping[str, str] = {
-    "synchronous_standby_names": "set synchronousReplication",
-    "shared_preload_libraries": "set a parameter of the extension, which has CloudNativePG load it",
+    "synchronous_standby_names": "set synchronousReplication instead",
+    "shared_preload_libraries": "set a parameter of the extension instead, which makes CloudNativePG load it",
 }
 
 
@@ -59,10 +59,10 @@ def parameter_errors(parameters: Mapping[str, str], field_path: str) -> tuple[st
 def _iter_parameter_errors(parameters: Mapping[str, str], field_path: str) -> Iterator[str]:
     for name in sorted(parameters):
         if not _PARAMETER_NAME.fullmatch(name):
-            yield f"{field_path}: {name!r} is no name of a parameter: take it out, or write a name such as work_mem"
+            yield f"{field_path}: {name!r} is not a valid parameter name; remove it, or use a name such as work_mem"
         elif name in FIXED_PARAMETERS:
-            remedy = _REMEDIES.get(name, "take it out")
-            yield f"{field_path}: {name} is CloudNativePG's own to set: {remedy}"
+            remedy = _REMEDIES.get(name, "remove it")
+            yield f"{field_path}: {name} is managed by CloudNativePG; {remedy}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +81,8 @@ class ParameterConflict:
 
     def __str__(self) -> str:
         return (
-            f"{self.name} was set to {self.actual!r} by {self.manager} in the CloudNativePG Cluster, and not to "
-            f"{self.desired!r}: take it out there, or have postgresqlConfig say the same"
+            f"{self.manager} set {self.name} to {self.actual!r} in the CloudNativePG Cluster, but the spec has "
+            f"{self.desired!r}; remove it there, or use the same value in postgresqlConfig"
         )
 
 

@@ -21,11 +21,11 @@ _MAX_RESTORE_POINT_BYTES = 63
 _TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
     "time": (
         r"[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?([Zz]|[+-][0-9]{2}:[0-9]{2})",
-        "a time as in 2026-09-30T02:15:00Z",
+        "a timestamp such as 2026-09-30T02:15:00Z",
     ),
-    "lsn": ("[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}", "a position in the log as in 0/3000060"),
-    "xid": ("[0-9]{1,10}", "a transaction's number below 2^32"),
-    "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point's name of up to 63 bytes"),
+    "lsn": ("[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}", "an LSN such as 0/3000060"),
+    "xid": ("[0-9]{1,10}", "a transaction ID below 2^32"),
+    "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point name of at most 63 bytes"),
 }
 """Pattern and description of the valid values for each target type."""
 
@@ -37,7 +37,7 @@ class RecoveryTarget(Model):
         json_schema_extra=with_cel_rules(
             Rule(
                 "(self.type == 'immediate') == (!has(self.value) || self.value == '')",
-                "recoveryTarget needs a value, unless its type is immediate, which takes none",
+                "recoveryTarget requires a value, except with type immediate, which does not allow one",
                 "value",
             ),
             *(
@@ -106,17 +106,23 @@ class BootstrapFrom(Model):
             exactly_one("volumeSnapshot", "objectStorage", "cluster"),
             Rule(
                 "!has(self.recoveryTarget) || !has(self.cluster)",
-                "recoveryTarget needs volumeSnapshot or objectStorage: a cluster that runs is copied as it is",
+                (
+                    "recoveryTarget requires volumeSnapshot or objectStorage; a running cluster is cloned in its "
+                    "current state"
+                ),
                 "recoveryTarget",
             ),
             Rule(
                 "!has(self.recoveryTarget) || !has(self.volumeSnapshot) || has(self.volumeSnapshot.walArchive)",
-                "recoveryTarget needs volumeSnapshot.walArchive: a snapshot alone can't be taken further",
+                "recoveryTarget requires volumeSnapshot.walArchive, to replay the changes after the snapshot",
                 "recoveryTarget",
             ),
             Rule(
                 "!has(self.recoveryTarget) || !has(self.objectStorage) || self.recoveryTarget.type in ['time', 'lsn']",
-                "recoveryTarget must have type time or lsn with objectStorage: others don't tell which backup to take",
+                (
+                    "recoveryTarget must have type time or lsn with objectStorage, because other types do not "
+                    "identify a backup"
+                ),
                 "recoveryTarget",
             ),
         )

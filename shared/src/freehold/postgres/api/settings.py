@@ -116,19 +116,21 @@ SETTINGS_RULES = (
     positive_quantity_rule("walStorage"),
     Rule(
         f"!has(self.postgresImage) || self.postgresImage.matches(r'{versions.IMAGE_PATTERN}')",
-        "postgresImage must be an image with a tag, such as ghcr.io/cloudnative-pg/postgresql:17.6; a digest may "
-        "follow, and a scheme (https://) doesn't belong to it",
+        (
+            "postgresImage must be an image with a tag and an optional digest, without a scheme, such as "
+            "ghcr.io/cloudnative-pg/postgresql:17.6"
+        ),
         "postgresImage",
     ),
     Rule(
         "!has(self.postgresImage) || !self.postgresImage.matches(':latest(@|$)')",
-        "postgresImage can't have the tag latest, which doesn't tell the version: use a tag such as 17.6",
+        "postgresImage cannot use the tag latest; use a version tag such as 17.6",
         "postgresImage",
     ),
     Rule(
         "!has(self.postgresImage) || !has(self.postgresVersion) || self.postgresImage.matches("
         "'^[^@]*:' + self.postgresVersion.split('.')[0] + '([-._A-Za-z][^/@]*)?(@.*)?$')",
-        "postgresImage has a tag of another major version than postgresVersion: set both to the same one",
+        "the tag of postgresImage must have the same major version as postgresVersion",
         "postgresImage",
     ),
 )

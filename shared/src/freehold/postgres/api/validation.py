@@ -29,22 +29,25 @@ def hba_line_error(line: str) -> str | None:
     See "The pg_hba.conf File" in the PostgreSQL documentation.
     """
     if "\n" in line or "\r" in line:
-        return "a rule is one line: write one item for each"
+        return "a rule must be a single line; use one item per rule"
     fields = _HBA_FIELD.findall(line.split("#", maxsplit=1)[0] if '"' not in line else line)
     if not fields:
-        return "it holds no rule: take it out"
+        return "the rule is empty; remove it"
     if fields[0] not in HBA_CONNECTION_TYPES:
-        return f"it begins with {fields[0]!r}: begin it with one of {', '.join(HBA_CONNECTION_TYPES)}"
+        return f"unknown connection type {fields[0]!r}; use one of {', '.join(HBA_CONNECTION_TYPES)}"
     address_fields = 0 if fields[0] == "local" else _address_field_count(fields[3:])
     if address_fields is None:
-        return f"{fields[3]!r} is no address: write a network such as 10.0.0.0/8, a host name, all, samehost or samenet"
+        return f"invalid address {fields[3]!r}; use a network such as 10.0.0.0/8, a host name, all, samehost or samenet"
     rest = fields[3 + address_fields :]
     if len(fields) < 3 or not rest:
-        return "it is too short: write <connection> <database> <user> [<address>] <method>, without address for local"
+        return (
+            "the rule has too few fields; use <connection> <database> <user> [<address>] <method>, with no "
+            "address for local"
+        )
     if rest[0] not in HBA_AUTH_METHODS:
-        return f"{rest[0]!r} is no authentication method: use one of {', '.join(HBA_AUTH_METHODS)}"
+        return f"unknown authentication method {rest[0]!r}; use one of {', '.join(HBA_AUTH_METHODS)}"
     invalid = next((each for each in rest[1:] if not _HBA_OPTION.fullmatch(each)), None)
-    return f"{invalid!r} is no option: options are written name=value" if invalid else None
+    return f"invalid option {invalid!r}; use name=value" if invalid else None
 
 
 def _address_field_count(fields: list[str]) -> int | None:
@@ -108,7 +111,10 @@ def _iter_settings_errors(settings: ClusterSettings, field_path: str) -> Iterato
         try:
             schedules.validate_cron(settings.backup.schedule)
         except schedules.InvalidSchedule as error:
-            yield f"{field_path}.backup.schedule: {error}: write minute, hour, day of month, month and day of week"
+            yield (
+                f"{field_path}.backup.schedule: {error}; use five fields: minute, hour, day of month, month and "
+                "day of week"
+            )
 
 
 def _resource_errors(resources: ResourceRequirements, field_path: str) -> Iterator[str]:
@@ -119,7 +125,9 @@ def _resource_errors(resources: ResourceRequirements, field_path: str) -> Iterat
             and name in limits
             and quantity.parse_quantity(requests[name]) > quantity.parse_quantity(limits[name])
         ):
-            yield f"{field_path}: {name} asks for {requests[name]}, but is limited to {limits[name]}: raise the limit"
+            yield (
+                f"{field_path}: the {name} request {requests[name]} exceeds the limit {limits[name]}; raise the limit"
+            )
 
 
 def cross_field_errors(settings: ClusterSettings, image: str, version: str) -> tuple[str, ...]:
@@ -135,8 +143,8 @@ def cross_field_errors(settings: ClusterSettings, image: str, version: str) -> t
 def _image_errors(image: str, version: str) -> Iterator[str]:
     if versions.image_major_version(image) != versions.major_version(version):
         yield (
-            f"spec.postgresImage: the tag of {image} doesn't begin with major version {versions.major_version(version)} of "
-            "postgresVersion: set both to the same one"
+            f"spec.postgresImage: the tag of {image} must start with the major version of postgresVersion, "
+            f"{versions.major_version(version)}"
         )
 
 
@@ -158,8 +166,8 @@ def _size_errors(settings: ClusterSettings) -> Iterator[str]:
         and not any(each.startswith("hugepages-") for each in requests)
     ):
         yield (
-            f"{field_path}.shared_buffers: {config['shared_buffers']} is more than the memory that is asked for, "
-            f"{requests['memory']}: lower it, or raise spec.resources.requests.memory"
+            f"{field_path}.shared_buffers: {config['shared_buffers']} exceeds the memory request "
+            f"{requests['memory']}; reduce it, or raise spec.resources.requests.memory"
         )
     min_wal, max_wal = (
         sizes.get("min_wal_size", _DEFAULT_MIN_WAL_SIZE),
@@ -170,24 +178,27 @@ def _size_errors(settings: ClusterSettings) -> Iterator[str]:
     volume = quantity.parse_quantity(settings.wal_storage) if settings.wal_storage else None
     for name in ("min_wal_size", "max_wal_size"):
         if volume and sizes.get(name, 0) >= volume:
-            yield f"{field_path}.{name}: {config[name]} doesn't fit on the volume of spec.walStorage: lower it"
+            yield f"{field_path}.{name}: {config[name]} does not fit on the volume of spec.walStorage; reduce it"
 
 
 def _wal_errors(settings: ClusterSettings) -> Iterator[str]:
     config, field_path = settings.postgresql_config or {}, "spec.postgresqlConfig"
     if config.get("wal_level", "logical") not in ("logical", "replica"):
-        yield f"{field_path}.wal_level: {config['wal_level']} isn't enough for archiving and standbys: use replica or logical"
+        yield (
+            f"{field_path}.wal_level: {config['wal_level']} does not support archiving and standbys; use replica "
+            "or logical"
+        )
     hints = config.get("wal_log_hints", "on")
     if hints.lower() not in _TRUE_VALUES and (settings.instances or 1) > 1:
-        yield f"{field_path}.wal_log_hints: {hints} keeps standbys from following a new primary: set it to on"
+        yield f"{field_path}.wal_log_hints: {hints} prevents standbys from following a new primary; set it to on"
 
 
 def _replication_errors(settings: ClusterSettings) -> Iterator[str]:
     synchronous, instances = settings.synchronous_replication, settings.instances or 1
     if synchronous and synchronous.number >= instances:
         yield (
-            f"spec.synchronousReplication.number: {synchronous.number} is as many as there are instances "
-            f"({instances}) or more, and one of them is the primary: lower it, or raise spec.instances"
+            f"spec.synchronousReplication.number: {synchronous.number} must be less than the number of instances "
+            f"({instances}); reduce it, or raise spec.instances"
         )
 
 
@@ -214,6 +225,4 @@ def pgbouncer_errors(parameters: Iterable[str], field_path: str) -> tuple[str, .
     See "PgBouncer configuration options" in the CloudNativePG documentation.
     """
     unsupported = sorted(set(parameters) - PGBOUNCER_PARAMETERS)
-    return tuple(
-        f"{field_path}: {each} isn't a parameter that CloudNativePG lets be set: take it out" for each in unsupported
-    )
+    return tuple(f"{field_path}: CloudNativePG does not allow the parameter {each}; remove it" for each in unsupported)

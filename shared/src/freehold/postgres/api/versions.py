@@ -23,7 +23,7 @@ def major_version(version: str) -> int:
 def version_error(version: str) -> str | None:
     """Return an error if the version is unsupported, otherwise None."""
     if major_version(version) < MIN_MAJOR_VERSION:
-        return f"{version} is older than what CloudNativePG runs: use {MIN_MAJOR_VERSION} or newer"
+        return f"CloudNativePG does not support version {version}; use {MIN_MAJOR_VERSION} or later"
     return None
 
 
@@ -52,14 +52,14 @@ class MajorVersionChange:
     def __str__(self) -> str:
         match self.blocker:
             case None:
-                return f"PostgreSQL {self.from_} is upgraded to {self.to}; all servers stop meanwhile"
+                return f"upgrading PostgreSQL {self.from_} to {self.to}; all instances are stopped during the upgrade"
             case UpgradeBlocker.DOWNGRADE:
-                remedy = f"set postgresVersion to {self.from_} or newer; data can't go back"
+                remedy = f"downgrades are not supported; set postgresVersion to {self.from_} or later"
             case UpgradeBlocker.NOT_ALLOWED:
-                remedy = "set postgresMajorUpgradeConfig.allow to true, which stops all servers for the upgrade"
+                remedy = "set postgresMajorUpgradeConfig.allow to true; all instances are stopped during the upgrade"
             case UpgradeBlocker.TOO_FAR:
-                remedy = f"set postgresVersion to {self.from_ + 1} first; one major version at a time"
-        return f"PostgreSQL stays at {self.from_}, and isn't made {self.to}: {remedy}"
+                remedy = f"upgrade one major version at a time; set postgresVersion to {self.from_ + 1} first"
+        return f"cannot change PostgreSQL {self.from_} to {self.to}: {remedy}"
 
 
 def plan_upgrade(current: int | None, desired: int, *, allowed: bool) -> MajorVersionChange | None:

@@ -287,8 +287,11 @@ def _iter_shrink_errors(desired: Mapping[str, Any], live: Mapping[str, Any]) -> 
         size = (desired.get(field) or {}).get("size")
         current = (live.get(field) or {}).get("size")
         if current and (size is None or parse_quantity(str(size)) < parse_quantity(str(current))):
-            action = f"made {size}" if size else "taken away"
-            yield f"spec.{field}: the volume has {current}, and can't be {action}: volumes only grow; set {current}"
+            action = f"reduced to {size}" if size else "removed"
+            yield (
+                f"spec.{field}: the volume of {current} cannot be {action}, because volumes cannot shrink; set "
+                f"{current}"
+            )
 
 
 def archives_wal(live: Object) -> bool:

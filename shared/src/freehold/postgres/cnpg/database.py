@@ -185,17 +185,17 @@ class DatabaseProgress:
 def database_progress(live: Object | None) -> DatabaseProgress:
     """Return CloudNativePG's progress on a Database. Success counts only for the current generation."""
     if live is None:
-        return DatabaseProgress(done=False, message="the CloudNativePG Database isn't there yet")
+        return DatabaseProgress(done=False, message="the CloudNativePG Database does not exist yet")
     if live.status.get("applied") and _is_generation_observed(live):
         return DatabaseProgress(done=True)
     if live.status.get("applied") is False:
-        messages = [str(live.status.get("message") or "it could not be made"), *_item_errors(live)]
+        messages = [str(live.status.get("message") or "CloudNativePG could not create it"), *_item_errors(live)]
         return DatabaseProgress(
             done=False,
             failed=True,
             message=f"CloudNativePG says: {'; '.join(' '.join(each.split()) for each in messages)}",
         )
-    return DatabaseProgress(done=False, message="waiting for CloudNativePG to make the database")
+    return DatabaseProgress(done=False, message="waiting for CloudNativePG to create the database")
 
 
 def _item_errors(live: Object) -> Iterator[str]:

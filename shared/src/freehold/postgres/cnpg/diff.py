@@ -131,9 +131,9 @@ class PartialMap:
 class AbsentPolicy(Enum):
     """Action for a struct that is not in the desired object."""
 
-    CLEAR_FIELDS = "its fields go, one by one"
-    REMOVE = "it goes as a whole: it has no meaning without these fields"
-    KEEP = "it stays: it can't be taken away"
+    CLEAR_FIELDS = "clear fields"
+    REMOVE = "remove"
+    KEEP = "keep"
 
 
 @dataclass(frozen=True, slots=True)

@@ -52,10 +52,10 @@ def switchover_blocker(live: Object, instance: str) -> str | None:
     """Return the reason an instance cannot be promoted now, or None."""
     healthy = (live.status.get("instancesStatus") or {}).get("healthy") or ()
     if instance not in healthy:
-        names = ", ".join(sorted(healthy)) or "none now"
-        return f"annotation {SWITCHOVER_ANNOTATION}: {instance} is no healthy server: name one of {names}"
+        names = ", ".join(sorted(healthy)) or "none"
+        return f"annotation {SWITCHOVER_ANNOTATION}: {instance} is not a healthy instance; healthy instances: {names}"
     if live.status.get("phase") != HEALTHY_PHASE:
-        return f"annotation {SWITCHOVER_ANNOTATION}: it waits until the cluster is healthy"
+        return f"annotation {SWITCHOVER_ANNOTATION}: waiting until the cluster is healthy"
     return None
 
 

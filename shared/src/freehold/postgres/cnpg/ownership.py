@@ -60,8 +60,10 @@ def check_cluster_ownership(
     if restore_pending:
         return _foreign(
             live,
-            "is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
-            "another name, or make this resource anew without bootstrapFrom to have that data",
+            (
+                "already has data, which spec.bootstrapFrom would not replace; delete it, choose another name, or "
+                "recreate this resource without bootstrapFrom to keep that data"
+            ),
         )
     remedy = "delete it, choose another name, or set spec.adoptionPolicy to adopt"
     return _check_unowned(live, remedy, retained=owned_uid == live.uid, adopt=adopt)
@@ -79,13 +81,13 @@ def check_child_ownership(live: Object, owner: ChildOwner, *, adopt: bool = Fals
 def _owned_by_other(live: Object, controller: Mapping[str, Any] | None) -> OwnershipCheck:
     labeled_owner = live.annotations.get(OWNER_ANNOTATION, "another resource")
     other = f"{controller.get('kind')} {controller.get('name')}" if controller else labeled_owner
-    return _foreign(live, f"belongs to {other}: delete it there, or choose another name")
+    return _foreign(live, f"is owned by {other}; delete that resource, or choose another name")
 
 
 def _check_unowned(live: Object, remedy: str, *, retained: bool, adopt: bool) -> OwnershipCheck:
     if retained or adopt:
         return OwnershipCheck(Ownership.RETAINED if retained else Ownership.ADOPTABLE)
-    return _foreign(live, f"is there already and isn't ours: {remedy}")
+    return _foreign(live, f"already exists and is not managed by this resource; {remedy}")
 
 
 def _foreign(live: Object, problem: str) -> OwnershipCheck:

@@ -40,16 +40,16 @@ class Phase(StrEnum):
 class PhaseSeverity(Enum):
     """Level of operator attention that a phase needs."""
 
-    NONE = "nothing: it passes"
-    WARNING = "attention: the database may be out of reach for now"
-    ERROR = "help: it won't pass by itself"
+    NONE = "none"
+    WARNING = "warning"
+    ERROR = "error"
 
 
 class Availability(Enum):
     """Availability of the database during a phase."""
 
-    UNAVAILABLE = "there is no primary"
-    IF_PRIMARY_HEALTHY = "if the primary is among the healthy instances"
+    UNAVAILABLE = "unavailable"
+    IF_PRIMARY_HEALTHY = "if primary healthy"
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,10 +177,10 @@ def cluster_health(live: Object, desired_instances: int, last_write: LastWrite |
     available = is_available(live)
     hibernation_requested = live.annotations.get(HIBERNATION) == "on"
     if _is_hibernated(live):
-        message = "it is hibernated: its data is kept, and no server runs"
+        message = "the cluster is hibernated; its instances are stopped and its data is kept"
         return ClusterHealth(Phase.HIBERNATED, "ClusterHibernated", message, available, settled=hibernation_requested)
     if cnpg_phase == HEALTHY_PHASE and hibernation_requested:
-        return ClusterHealth(Phase.CONFIGURING, "CNPGHibernating", "CloudNativePG stops its servers", available)
+        return ClusterHealth(Phase.CONFIGURING, "CNPGHibernating", "CloudNativePG is stopping the instances", available)
     if cnpg_phase == HEALTHY_PHASE:
         return _health_in_healthy_phase(live, desired_instances, last_write, now, available=available)
     if (
@@ -211,22 +211,22 @@ def _health_in_healthy_phase(
 ) -> ClusterHealth:
     requeue_after: timedelta | None = None
     if last_write and live.generation < last_write.generation:
-        message = "what was read of it is older than what we have written"
+        message = "the cached Cluster is older than Freehold's last write"
     elif (
         last_write and not last_write.acknowledged and (remaining := last_write.time + SETTLE_DELAY - now) > timedelta()
     ):
-        message, requeue_after = "CloudNativePG hasn't answered our last change yet", remaining
+        message, requeue_after = "CloudNativePG has not processed the last change yet", remaining
     elif live.status.get("image") not in (None, live.spec.get("imageName")):
-        message = f"the servers still have the image {live.status['image']}"
+        message = f"the instances still run image {live.status['image']}"
     elif _instance_count_differs(live, desired_instances):
         ready = live.status.get("readyInstances") or 0
-        message = f"{ready} of {desired_instances} servers are ready"
+        message = f"{ready} of {desired_instances} instances are ready"
     elif volumes := live.status.get("resizingPVC"):
-        message = f"volumes grow: {', '.join(sorted(volumes))}"
+        message = f"resizing volumes: {', '.join(sorted(volumes))}"
     else:
         mapping = PHASE_MAPPINGS[HEALTHY_PHASE]
         return ClusterHealth(
-            mapping.phase, mapping.reason, "CloudNativePG says that it is healthy", available, settled=True
+            mapping.phase, mapping.reason, "CloudNativePG reports the cluster as healthy", available, settled=True
         )
     return ClusterHealth(_PROVISIONING.phase, _PROVISIONING.reason, message, available, requeue_after=requeue_after)
 
@@ -248,6 +248,6 @@ def _is_hibernated(live: Object) -> bool:
 
 def _format_phase(cnpg_phase: str, status: Mapping[str, Any]) -> str:
     if not cnpg_phase:
-        return "CloudNativePG hasn't begun with it: see that its operator runs"
+        return "CloudNativePG has not reported a status; check that its operator is running"
     reason = " ".join(str(status.get("phaseReason") or "").split())
     return f"CloudNativePG says: {cnpg_phase}{f': {reason}' if reason and reason != cnpg_phase else ''}"

@@ -149,7 +149,8 @@ def _merge_role(role: str, requesters: Sequence[RoleRequester], state: RoleState
         _assign(role, winner.owner, requesters, state, builder)
     elif candidates:
         builder.rejected[role] = (
-            f"role {role} is there already and isn't ours: choose another name, or set adoptionPolicy to adopt"
+            f"role {role} already exists and is not managed by this resource; choose another name, or set "
+            "adoptionPolicy to adopt"
         )
 
 
@@ -273,8 +274,10 @@ def role_readiness(owner: RoleOwner, roles: Collection[str], status: ManagedRole
         return RoleReadiness(ready=False, reason="RoleReconcileFailed", message="; ".join(failed))
     waiting = sorted(_pending_roles(owner, roles, reported))
     if waiting:
-        return RoleReadiness(ready=False, reason=WAITING_FOR_CNPG, message=f"CloudNativePG makes {', '.join(waiting)}")
-    return RoleReadiness(ready=True, reason="RolesAvailable", message="all roles are as declared")
+        return RoleReadiness(
+            ready=False, reason=WAITING_FOR_CNPG, message=(f"CloudNativePG is creating {', '.join(waiting)}")
+        )
+    return RoleReadiness(ready=True, reason="RolesAvailable", message="all roles are up to date")
 
 
 def _pending_roles(owner: RoleOwner, roles: Collection[str], reported: ManagedRolesStatus) -> Iterator[str]:
@@ -286,7 +289,7 @@ def _pending_roles(owner: RoleOwner, roles: Collection[str], reported: ManagedRo
 
 def _format_conflict(conflict: RoleConflict) -> str:
     owner = f"{conflict.claimed_by.namespace}/{conflict.claimed_by.name}"
-    return f"role {conflict.role} belongs to PostgresDatabase {owner}: choose another name"
+    return f"role {conflict.role} is owned by PostgresDatabase {owner}; choose another name"
 
 
 def _join_messages(messages: Sequence[str]) -> str:

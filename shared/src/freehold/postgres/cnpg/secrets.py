@@ -73,11 +73,11 @@ class UnusableSecret:
     def __str__(self) -> str:
         (label, value), *_ = RELOAD_LABEL.items()
         messages = {
-            SecretProblem.MISSING: "doesn't exist: create it with the keys username and password",
-            SecretProblem.MISSING_DATA: "is empty: give it the keys username and password",
-            SecretProblem.MISSING_KEYS: "lacks username or password: give it both keys",
-            SecretProblem.INVALID_USERNAME: f"has another username than {self.role}: set its key username to that",
-            SecretProblem.MISSING_RELOAD_LABEL: f"isn't followed by CloudNativePG: give it the label {label}={value}",
+            SecretProblem.MISSING: "not found; create it with the keys username and password",
+            SecretProblem.MISSING_DATA: "is empty; add the keys username and password",
+            SecretProblem.MISSING_KEYS: "must have both keys, username and password",
+            SecretProblem.INVALID_USERNAME: f"has the wrong username; set the key username to {self.role}",
+            SecretProblem.MISSING_RELOAD_LABEL: f"is not watched by CloudNativePG; add the label {label}={value}",
         }
         return f"Secret {self.name} {messages[self.problem]}"
 

@@ -206,12 +206,12 @@ CatalogObjects = Mapping[tuple[str, str], CatalogObject]
 class OwnershipState(Enum):
     """Relationship between a database or role and the holder of its claim."""
 
-    ABSENT = "it isn't there, and wasn't, or we have dropped it"
-    MISSING = "it was ours, and somebody else has dropped it"
-    OWNED = "the evidence is of this very one"
-    CREATED = "it was made at our request, and the claim has yet to say so"
-    FOREIGN = "it is there, and never was ours"
-    REPLACED = "another one is in the place of ours"
+    ABSENT = "absent"
+    MISSING = "missing"
+    OWNED = "owned"
+    CREATED = "created"
+    FOREIGN = "foreign"
+    REPLACED = "replaced"
 
 
 def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:

@@ -13,9 +13,9 @@ from enum import Enum
 class SqlRemedy(Enum):
     """Action that resolves an error."""
 
-    RETRY = "trying again, with back-off"
-    CREDENTIALS = "waiting until CloudNativePG has applied the password; trying again"
-    USER_ACTION = "a change by people; trying again at the next check"
+    RETRY = "retry"
+    CREDENTIALS = "credentials"
+    USER_ACTION = "user action"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,27 +27,27 @@ class SqlFailure:
 
 
 _BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
-    "08001": (SqlRemedy.RETRY, "the server can't prove by TLS that it is the cluster's: nothing was sent to it"),
-    "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it: take them away, or set deletionPolicy to Retain"),
-    "3D000": (SqlRemedy.RETRY, "the database isn't there yet"),
-    "3F000": (SqlRemedy.RETRY, "a schema isn't there yet"),
-    "42501": (SqlRemedy.USER_ACTION, "the superuser's rights don't suffice: give postgres back its own"),
-    "42704": (SqlRemedy.RETRY, "a role isn't there yet"),
-    "55000": (SqlRemedy.USER_ACTION, "the database takes no connections: set allowConnections to true"),
+    "08001": (SqlRemedy.RETRY, "the server's TLS certificate does not match the cluster, so nothing was sent"),
+    "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it; drop them, or set deletionPolicy to Retain"),
+    "3D000": (SqlRemedy.RETRY, "the database does not exist yet"),
+    "3F000": (SqlRemedy.RETRY, "a schema does not exist yet"),
+    "42501": (SqlRemedy.USER_ACTION, "the superuser lacks a privilege; restore the attributes of the role postgres"),
+    "42704": (SqlRemedy.RETRY, "a role does not exist yet"),
+    "55000": (SqlRemedy.USER_ACTION, "the database does not accept connections; set allowConnections to true"),
     "55006": (SqlRemedy.RETRY, "the database is still in use"),
     "57P03": (SqlRemedy.RETRY, "the server is starting up or shutting down"),
-    "25006": (SqlRemedy.RETRY, "the server is a standby: the primary is changing"),
+    "25006": (SqlRemedy.RETRY, "the server is a standby, because the primary is changing"),
 }
 _BY_CLASS: Mapping[str, tuple[SqlRemedy, str]] = {
     "08": (SqlRemedy.RETRY, "the connection failed"),
-    "28": (SqlRemedy.USER_ACTION, "the superuser can't log in: see to the password in its Secret, and to pgHBA"),
-    "40": (SqlRemedy.RETRY, "another transaction was in the way"),
-    "42": (SqlRemedy.USER_ACTION, "the server doesn't take the statement: it may be of a version that isn't supported"),
+    "28": (SqlRemedy.USER_ACTION, "the superuser cannot log in; check the password in its Secret, and pgHBA"),
+    "40": (SqlRemedy.RETRY, "the transaction conflicted with another one"),
+    "42": (SqlRemedy.USER_ACTION, "the server rejected the statement; its version may be unsupported"),
     "53": (SqlRemedy.RETRY, "the server is out of connections, memory or disk"),
-    "55": (SqlRemedy.RETRY, "what is to be changed is in use"),
-    "57": (SqlRemedy.RETRY, "the server was told to stop"),
-    "58": (SqlRemedy.RETRY, "the server's system failed"),
-    "XX": (SqlRemedy.USER_ACTION, "the server is damaged: see its log"),
+    "55": (SqlRemedy.RETRY, "the object is in use"),
+    "57": (SqlRemedy.RETRY, "the server was stopped by an operator"),
+    "58": (SqlRemedy.RETRY, "the server had a system error"),
+    "XX": (SqlRemedy.USER_ACTION, "the server had an internal error; see its log"),
 }
 """Fallback by SQLSTATE class, the first two characters of the code."""
 
@@ -65,9 +65,9 @@ _CONNECTION_SQLSTATES: Mapping[str, str] = {
 }
 """SQLSTATE by message fragment. libpq reports no code for a failed connection."""
 
-_DEFAULT = (SqlRemedy.RETRY, "the server refused")
+_DEFAULT = (SqlRemedy.RETRY, "the server returned an error")
 _CREDENTIALS_PENDING_MESSAGE = "the superuser's password is being applied"
-_NO_RESPONSE_MESSAGE = "no server answered"
+_NO_RESPONSE_MESSAGE = "the server did not respond"
 
 
 def infer_sqlstate(message: str) -> str | None:

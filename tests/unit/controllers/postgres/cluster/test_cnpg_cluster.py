@@ -15,7 +15,7 @@ IN_PROGRESS = MajorVersionChange(17, 18, None)
 
 def test_upgrade_goes_from_held_to_upgrading_and_completes_with_data_version() -> None:
     (held,) = update_upgrade_history((), HELD, 17, NOW)
-    assert (held.phase, held.source_pg_version, held.target_pg_version) == ("Held", "17", "18")
+    assert (held.phase, held.source_pg_version, held.target_pg_version) == ("Blocked", "17", "18")
     assert update_upgrade_history((held,), HELD, 17, LATER) == (held,)
     (upgrading,) = update_upgrade_history((held,), IN_PROGRESS, 17, NOW)
     assert (upgrading.phase, upgrading.started_at) == ("Upgrading", NOW)

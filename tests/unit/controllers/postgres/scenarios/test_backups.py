@@ -39,7 +39,7 @@ async def test_failing_wal_archiving_produces_warning(full_cluster: PostgresWorl
     full_cluster.edit(CNPG_CLUSTERS, status={"conditions": [failing]})
     await full_cluster.run(0)
     assert "Expected empty archive" in full_cluster.condition("BackupReady")
-    assert full_cluster.warnings == ["ArchivingFails"]
+    assert full_cluster.warnings == ["ArchivingFailed"]
 
 
 async def test_foreign_object_store_is_not_used_for_archiving(running: PostgresWorld) -> None:
@@ -89,7 +89,7 @@ async def test_clone_of_other_major_version_is_rejected(world: PostgresWorld) ->
     world.declare("older")
     world.declare(bootstrapFrom={"cluster": {"name": "older"}}, postgresVersion="18")
     await world.run()
-    assert "which has PostgreSQL 17" in world.condition("Ready")
+    assert "which runs PostgreSQL 17" in world.condition("Ready")
     assert not world.find(CNPG_CLUSTERS)
 
 
@@ -117,5 +117,5 @@ async def test_annotation_requests_run_once(full_cluster: PostgresWorld) -> None
 async def test_invalid_request_does_not_block_others(full_cluster: PostgresWorld) -> None:
     annotate(full_cluster, {SWITCHOVER_ANNOTATION: "orders-7", BACKUP_ANNOTATION: "now"})
     await full_cluster.run()
-    assert "name one of orders-1, orders-2" in full_cluster.condition("RequestsDone")
+    assert "healthy instances: orders-1, orders-2" in full_cluster.condition("OperationsStarted")
     assert full_cluster.api.all(BACKUPS)

@@ -79,7 +79,7 @@ async def test_externally_edited_parameter_is_reported_once_and_not_overwritten(
     assert "work_mem was set to '64MB' by kubectl" in full_cluster.condition("ParametersApplied")
     assert parameters(full_cluster.get(CNPG_CLUSTERS).raw).items() >= {("work_mem", "64MB"), ("max_connections", "300")}
     assert full_cluster.api.writes.count(("apply", CNPG_CLUSTERS.plural, CLUSTER)) == 1
-    assert full_cluster.warnings == ["ParametersContested"]
+    assert full_cluster.warnings == ["ParametersConflict"]
 
 
 async def test_rejected_child_does_not_block_other_children(world: PostgresWorld) -> None:

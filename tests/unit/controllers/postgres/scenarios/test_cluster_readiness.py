@@ -70,7 +70,7 @@ async def test_cluster_is_not_ready_until_cnpg_applies_image(running: PostgresWo
     running.cnpg.frozen = True
     running.declare(postgresVersion="18.2")
     await running.run(RESYNC)
-    assert "still have the image" in running.condition("Ready")
+    assert "still run image" in running.condition("Ready")
 
 
 async def test_role_change_keeps_cluster_ready(running: PostgresWorld) -> None:
@@ -151,7 +151,7 @@ async def test_change_waits_and_reports_reason_while_cnpg_is_down(running: Postg
     running.cnpg.frozen = running.cnpg.webhook_down = True
     CHANGES[change](running)
     await running.run(100)
-    assert running.condition("Ready").startswith("False NotAnswered")
+    assert running.condition("Ready").startswith("False APIServerUnavailable")
     assert running.condition("Available").startswith("True")
     running.cnpg.frozen = running.cnpg.webhook_down = False
     await running.run(100)
@@ -202,7 +202,7 @@ async def test_held_major_upgrade_does_not_block_other_changes(world: PostgresWo
     assert "MajorUpgradeConfigRequired" in world.condition("Converged")
     assert (status["currentPgVersion"], status["readyInstances"], set(uids(world))) == ("17", 2, set(CHILDREN))
     assert parameters(world.get(CNPG_CLUSTERS).raw)["work_mem"] == "8MB"
-    assert [each["phase"] for each in status["postgresMajorUpgradeStatus"]] == ["Held"]
+    assert [each["phase"] for each in status["postgresMajorUpgradeStatus"]] == ["Blocked"]
     world.declare(postgresMajorUpgradeConfig={"allow": True})
     await world.run()
     assert world.ready()

@@ -77,7 +77,7 @@ async def test_cnpg_webhook_outage_blocks_only_resources_that_need_new_roles(app
     other = Application(app.world, "other")
     other.declare("shop")
     await app.world.run(SETTLE_SECONDS)
-    assert other.condition().startswith("False NotAnswered")
+    assert other.condition().startswith("False APIServerUnavailable")
     assert app.ready
     app.world.cnpg.webhook_down = False
     await app.world.run(15)
@@ -130,7 +130,7 @@ async def test_connections_are_disallowed_after_privileges_are_applied_and_can_b
 
 
 @pytest.mark.parametrize(
-    ("sqlstate", "reason", "seconds"), [("42501", "ServerRefused", RESYNC), ("57P03", "ServerUnavailable", 10)]
+    ("sqlstate", "reason", "seconds"), [("42501", "ServerError", RESYNC), ("57P03", "ServerUnavailable", 10)]
 )
 async def test_server_error_clears_without_spec_change(
     app: Application, sqlstate: str, reason: str, seconds: int

@@ -67,7 +67,7 @@ def test_reserved_names_are_rejected(database: dict[str, Any], paths: list[str])
 )
 def test_duplicate_role_name_is_rejected(databases: list[dict[str, Any]]) -> None:
     (error,) = DATABASE.validate(spec_of(*databases))
-    assert "too: name another role" in error
+    assert "; choose another name" in error
 
 
 def test_two_extensions_in_one_item_are_rejected() -> None:

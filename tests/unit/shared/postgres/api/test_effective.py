@@ -117,38 +117,38 @@ def test_object_store_is_configured_for_restore_without_archiving() -> None:
 
 INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]] = {
     "switchover with one instance": (
-        {}, {"primaryUpdateMethod": "switchover"}, {}, "leaves no standby to switch over to"
+        {}, {"primaryUpdateMethod": "switchover"}, {}, "must be at least 2, because the class switches over"
     ),
     "older than the class": ({}, {}, {"postgresVersion": "17"}, "17 is older than the class's 18"),
     "an older minor": ({"postgresVersion": "17.4"}, {}, {"postgresVersion": "17.2"}, "older than the class's 17.4"),
-    "too old for CloudNativePG": ({"postgresVersion": "13"}, {}, {}, "13 is older than what CloudNativePG runs"),
+    "too old for CloudNativePG": ({"postgresVersion": "13"}, {}, {}, "does not support version 13"),
     "class image of another major version": (
-        {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "doesn't begin with major version 19"
+        {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "must start with the major version of postgresVersion, 19"
     ),
-    "poolers without configuration": (POOLED, {"connectionPooler": None}, {}, "doesn't say how poolers are set up"),
+    "poolers without configuration": (POOLED, {"connectionPooler": None}, {}, "does not configure poolers"),
     "read-only pooler without standby": (
-        POOLED, {}, {"connectionPooler": {"readOnly": True}}, "no standbys with 1 instance"
+        POOLED, {}, {"connectionPooler": {"readOnly": True}}, "requires a standby"
     ),
-    "no pooler enabled": (POOLED, {}, {"connectionPooler": {"readWrite": False}}, "it leaves no pooler over"),
-    "pooler metrics without pooler": ({}, {}, {"monitoring": {"connectionPoolerMetrics": True}}, "no pooler to scrape"),
+    "no pooler enabled": (POOLED, {}, {"connectionPooler": {"readWrite": False}}, "no pooler is selected"),
+    "pooler metrics without pooler": ({}, {}, {"monitoring": {"connectionPoolerMetrics": True}}, "requires a pooler"),
     "unknown pooler parameter": (
-        {}, {"connectionPooler": {"config": {"pool_mode": "session"}}}, {}, "pool_mode isn't a parameter"
+        {}, {"connectionPooler": {"config": {"pool_mode": "session"}}}, {}, "does not allow the parameter pool_mode"
     ),
-    "backups without schedule": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: it is needed"),
-    "backups without destination": (NIGHTLY, {"backup": None}, {}, "doesn't say where backups go"),
+    "backups without schedule": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: required"),
+    "backups without destination": (NIGHTLY, {"backup": None}, {}, "has no backup destination"),
     "invalid hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "'25' is no hour"),
     "recovery without source": (
-        {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "no object storage to read"
+        {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "the class has no object storage"
     ),
     "archive overwrites its source": (
-        NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "on top of the archive that it reads"
+        NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "write to the archive that it is restored from"
     ),
-    "clone of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "can't be copied from itself"),
+    "clone of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "cannot be cloned from itself"),
     "WAL snapshot without WAL volume": (
         {},
         {},
         {"bootstrapFrom": {"volumeSnapshot": {"storage": "a", "walStorage": "b"}}},
-        "there is no volume for it: set spec.walStorage",
+        "requires a WAL volume; set spec.walStorage",
     ),
     "invalid day": (
         {},
@@ -159,15 +159,15 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
                 "recoveryTarget": {"type": "time", "value": "2026-02-30T00:00:00Z"},
             }
         },
-        "must be a time as in",
+        "must be a timestamp such as",
     ),
-    "a fixed parameter": ({"postgresqlConfig": {"log_destination": "stderr"}}, {}, {}, "CloudNativePG's own to set"),
+    "a fixed parameter": ({"postgresqlConfig": {"log_destination": "stderr"}}, {}, {}, "managed by CloudNativePG"),
     "another fixed parameter": (
         {}, {}, {"postgresqlConfig": {"synchronous_standby_names": "*"}}, "set synchronousReplication"
     ),
-    "an injected line": ({}, {}, {"postgresqlConfig": {"a\nport": "1"}}, "is no name of a parameter"),
+    "an injected line": ({}, {}, {"postgresqlConfig": {"a\nport": "1"}}, "is not a valid parameter name"),
     "invalid pg_hba rule": (
-        {}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: 'md6' is no authentication method"
+        {}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: unknown authentication method 'md6'"
     ),
     "a request over its limit": (
         {}, {}, {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": 1}}}, "cpu asks for 1500m"
@@ -176,21 +176,21 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
         {},
         {},
         {"resources": {"requests": {"memory": "1Gi"}}, "postgresqlConfig": {"shared_buffers": "2GB"}},
-        "2GB is more than the memory that is asked for, 1Gi",
+        "2GB exceeds the memory request 1Gi",
     ),
     "invalid size": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "'much' is no size"),
     "WAL larger than its volume": (
-        {}, {}, {"walStorage": "2Gi", "postgresqlConfig": {"max_wal_size": "2GB"}}, "doesn't fit on the volume"
+        {}, {}, {"walStorage": "2Gi", "postgresqlConfig": {"max_wal_size": "2GB"}}, "does not fit on the volume"
     ),
     "minimum WAL size above maximum": (
         {}, {}, {"postgresqlConfig": {"min_wal_size": "2GB"}}, "be less than max_wal_size"
     ),
-    "WAL level too low": ({}, {}, {"postgresqlConfig": {"wal_level": "minimal"}}, "isn't enough for archiving"),
+    "WAL level too low": ({}, {}, {"postgresqlConfig": {"wal_level": "minimal"}}, "does not support archiving"),
     "WAL hints disabled": (
-        {}, {}, {"instances": 2, "postgresqlConfig": {"wal_log_hints": "off"}}, "keeps standbys from following"
+        {}, {}, {"instances": 2, "postgresqlConfig": {"wal_log_hints": "off"}}, "prevents standbys from following"
     ),
     "too many synchronous standbys": (
-        {}, {}, {"instances": 2, "synchronousReplication": {"number": 2}}, "as many as there are instances (2)"
+        {}, {}, {"instances": 2, "synchronousReplication": {"number": 2}}, "less than the number of instances (2)"
     ),
 }  # fmt: skip
 
@@ -204,7 +204,7 @@ def test_invalid_settings_are_rejected_with_field_and_remedy(case: str) -> None:
 
 def test_name_that_collides_with_poolers_of_other_cluster_is_rejected() -> None:
     (error,) = effective_errors(effective(), "orders-pooler")
-    assert "the poolers of a cluster orders" in error
+    assert "the pooler Services of a cluster named orders" in error
 
 
 def test_postgresql_17_is_supported() -> None:

@@ -70,7 +70,7 @@ def test_parameter_of_other_manager_is_reported_and_not_overwritten() -> None:
     assert result.apply == {"jit": "off"}
     (contested,) = result.conflicts
     assert (contested.name, contested.actual, contested.manager) == ("work_mem", "1MB", "kubectl-edit")
-    assert "take it out there, or have postgresqlConfig say the same" in str(contested)
+    assert "remove it there, or use the same value in postgresqlConfig" in str(contested)
     # Once the other parameters match, nothing more is sent, even if the conflict persists.
     live = _live({"work_mem": "1MB", "jit": "off"}, kubectl_edit__Update=["work_mem"], ours=["jit"])
     assert plan_parameters({"work_mem": "64MB", "jit": "off"}, live).apply is None

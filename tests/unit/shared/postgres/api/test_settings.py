@@ -69,7 +69,7 @@ def test_major_upgrade_requires_permission_and_next_version(
     upgrade = versions.plan_upgrade(live, desired, allowed=allowed)
     assert upgrade is not None
     assert upgrade.blocker is hold
-    assert ("stays at" in str(upgrade)) is (hold is not None)
+    assert ("cannot change PostgreSQL" in str(upgrade)) is (hold is not None)
 
 
 def test_no_upgrade_for_same_or_unknown_version() -> None:
@@ -102,18 +102,18 @@ def test_valid_hba_rule_is_accepted(line: str) -> None:
 @pytest.mark.parametrize(
     ("line", "expected"),
     [
-        ("hosts all all all md5", "begin it with one of"),
-        ("host all all 10.0.0.0/33 md5", "is no address"),
-        ("host all all 10.0.0.1 md5", "is no address"),
-        ("host all all 999.1.1.1 md5", "is no address"),
-        ("host all all all md6", "is no authentication method"),
-        ("host all all md5", "it is too short"),
-        ("host all", "it is too short"),
-        ("local all all", "it is too short"),
-        ("host all all all md5 map", "is no option"),
+        ("hosts all all all md5", "unknown connection type"),
+        ("host all all 10.0.0.0/33 md5", "invalid address"),
+        ("host all all 10.0.0.1 md5", "invalid address"),
+        ("host all all 999.1.1.1 md5", "invalid address"),
+        ("host all all all md6", "unknown authentication method"),
+        ("host all all md5", "too few fields"),
+        ("host all", "too few fields"),
+        ("local all all", "too few fields"),
+        ("host all all all md5 map", "invalid option"),
         ("host all all all md5\nlocal all all trust", "one line"),
-        ("# nothing", "holds no rule"),
-        ("", "holds no rule"),
+        ("# nothing", "the rule is empty"),
+        ("", "the rule is empty"),
     ],
 )
 def test_invalid_hba_rule_is_rejected_with_remedy(line: str, expected: str) -> None:
@@ -126,11 +126,11 @@ def test_class_with_parameters_reserved_by_cnpg_is_rejected() -> None:
         {"connectionPooler": {"config": {"max_client_conn": "500", "admin_users": "me"}}},
     )
     assert [each.split(": ")[:2] for each in CLUSTER_CLASS.validate(spec)] == [
-        ["spec.config.postgresqlConfig", "log_destination is CloudNativePG's own to set"],
-        ["spec.config.postgresqlConfig", "logging_collector is CloudNativePG's own to set"],
+        ["spec.config.postgresqlConfig", "log_destination is managed by CloudNativePG"],
+        ["spec.config.postgresqlConfig", "logging_collector is managed by CloudNativePG"],
         [
             "spec.cnpg.connectionPooler.config",
-            "admin_users isn't a parameter that CloudNativePG lets be set",
+            "CloudNativePG does not allow the parameter admin_users",
         ],
     ]
 

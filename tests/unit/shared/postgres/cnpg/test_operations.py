@@ -56,9 +56,9 @@ def test_removing_restart_annotation_does_not_restart() -> None:
     ("status", "server", "expected"),
     [
         ({}, "orders-2", None),
-        ({}, "orders-7", "name one of orders-1, orders-2"),
-        ({"instancesStatus": {"healthy": ["orders-1"]}}, "orders-2", "name one of orders-1"),
-        ({"phase": "Failing over"}, "orders-2", "waits until the cluster is healthy"),
+        ({}, "orders-7", "healthy instances: orders-1, orders-2"),
+        ({"instancesStatus": {"healthy": ["orders-1"]}}, "orders-2", "healthy instances: orders-1"),
+        ({"phase": "Failing over"}, "orders-2", "waiting until the cluster is healthy"),
     ],
 )
 def test_switchover_requires_healthy_instance_and_cluster(

@@ -37,8 +37,8 @@ def cluster_owned_by(*references: dict[str, Any]) -> Object:
         (cluster_owned_by(OWNER.reference), PLAIN, None, Ownership.OWNED, ""),
         (cluster_owned_by(OWNER.reference), RESTORES, "c-1", Ownership.OWNED, ""),
         (cluster_owned_by(OTHER), PLAIN, "c-1", Ownership.RETAINED, ""),
-        (cluster_owned_by(), PLAIN, "c-0", Ownership.FOREIGN, "isn't ours"),
-        (cluster_owned_by(), PLAIN, None, Ownership.FOREIGN, "isn't ours"),
+        (cluster_owned_by(), PLAIN, "c-0", Ownership.FOREIGN, "not managed by this resource"),
+        (cluster_owned_by(), PLAIN, None, Ownership.FOREIGN, "not managed by this resource"),
         (cluster_owned_by(), ADOPTS, None, Ownership.ADOPTABLE, ""),
         (
             cluster_owned_by({**OWNER.reference, "uid": "u-0"}),

@@ -122,9 +122,9 @@ def test_waiting_for_existing_instance_is_reported_as_recovery() -> None:
 @pytest.mark.parametrize(
     ("live", "message"),
     [
-        (cluster(ready=2), "2 of 3 servers are ready"),
-        (cluster(instances=4, readyInstances=4), "4 of 3 servers are ready"),
-        (cluster(resizingPVC=["orders-2", "orders-1"]), "volumes grow: orders-1, orders-2"),
+        (cluster(ready=2), "2 of 3 instances are ready"),
+        (cluster(instances=4, readyInstances=4), "4 of 3 instances are ready"),
+        (cluster(resizingPVC=["orders-2", "orders-1"]), "resizing volumes: orders-1, orders-2"),
     ],
 )
 def test_healthy_phase_is_not_ready_while_instances_or_volumes_differ(live: Object, message: str) -> None:

@@ -154,7 +154,7 @@ def test_foreign_role_entry_is_preserved() -> None:
     foreign = {"name": "auditor", "ensure": "present", "superuser": True}
     result = merge_roles([claimant("a", "auditor", "x")], RoleState({}, [foreign]))
     assert result.items == (foreign, item("a", "x"))
-    assert "isn't ours" in result.rejected["auditor"]
+    assert "not managed by this resource" in result.rejected["auditor"]
 
 
 def test_lost_status_is_rebuilt_from_role_list() -> None:

@@ -31,7 +31,7 @@ INTERNAL_KEYS = {
 NOT_REASONS = {
     *("Apply", "Backup", "CloudNativePG", "Cluster", "Completed", "Configuring"),
     *("ContinuousArchiving", "Database", "Delete", "DoNotSchedule", "DoesNotExist", "Equal"),
-    *("Established", "Exists", "Failed", "False", "Held", "Hibernated"),
+    *("Established", "Exists", "Failed", "False", "Blocked", "Hibernated"),
     *("Honor", "Ignore", "Invalid", "NoExecute", "NoSchedule", "Normal"),
     *("NotIn", "ObjectStore", "Pending", "Pooler", "PostgresCluster", "PostgresClusterClass"),
     *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),

@@ -79,7 +79,7 @@ def env() -> PostgresAdmissionEnv:
 async def test_cluster_with_missing_class_is_denied(env: PostgresAdmissionEnv) -> None:
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "standart"})
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
-    assert result.message.startswith("spec.class: PostgresClusterClass standart not found")
+    assert result.message.startswith("spec.class: there is no PostgresClusterClass standart")
 
 
 async def test_cluster_with_deleted_class_can_be_paused_and_changed(env: PostgresAdmissionEnv) -> None:
@@ -174,7 +174,7 @@ async def test_cluster_allows_only_listed_namespaces(env: PostgresAdmissionEnv) 
 async def test_untrusted_extension_must_be_allowed_by_cluster(env: PostgresAdmissionEnv) -> None:
     refused = await env.submit_databases("app", "app", extensions=["pgcrypto", "dblink"])
     assert refused.outcome is Outcome.DENIED
-    assert "spec.databases[0].extensions: PostgresCluster a/orders doesn't allow dblink:" in refused.message
+    assert "spec.databases[0].extensions: PostgresCluster a/orders does not allow dblink;" in refused.message
     env.put("PostgresCluster", "orders", "a", {**CLUSTER, "allowedExtensions": ["dblink"]})
     assert (await env.submit_databases("app", "app", extensions=["pgcrypto", "dblink"])).outcome is Outcome.ALLOWED
 

@@ -79,7 +79,7 @@ def test_externally_set_parameter_is_reported_and_not_overwritten(tenant: Cluste
     external_patch = {"spec": {"postgresql": {"parameters": {"work_mem": "64MB", "maintenance_work_mem": "1GB"}}}}
     tenant.patch(CNPG_CLUSTERS, "orders", external_patch)
     message = tenant.wait_for_reason("orders", "ParametersApplied", "ParametersConflict")
-    assert "work_mem was set to '64MB' by alice" in message
+    assert "alice set work_mem to '64MB'" in message
     tenant.apply_cluster("orders", postgresqlConfig={"work_mem": "8MB", "wal_keep_size": "1GB"})
     live = tenant.wait_for(CNPG_CLUSTERS, "orders", lambda each: _parameters(each)["wal_keep_size"] == "1GB")
     assert _parameters(live).items() >= {("work_mem", "64MB"), ("maintenance_work_mem", "1GB")}

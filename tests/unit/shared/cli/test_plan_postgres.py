@@ -172,7 +172,7 @@ def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_
     [
         (postgres(postgresVersion="16"), "older than the class's 17"),
         (postgres(storage="10Gi"), "cannot be reduced from 50Gi to 10Gi"),
-        (manifest("PostgresCluster", "orders", {"class": "none"}), "PostgresClusterClass none not found"),
+        (manifest("PostgresCluster", "orders", {"class": "none"}), "there is no PostgresClusterClass none"),
         (postgres(instances="many"), "spec.instances"),
         (databases("postgres"), "is reserved by PostgreSQL"),
     ],

@@ -73,7 +73,7 @@ async def _require_unused(ctx: ClusterReconcileContext) -> None:
         listed = ", ".join(sorted(users)[:_MAX_LISTED_DATABASES])
         raise ReconcileError(
             "DatabasesRemain",
-            (f"deletion is blocked by {pluralize(len(users), 'PostgresDatabase')} on this cluster: {listed}"),
+            f"deletion is blocked by {pluralize(len(users), 'PostgresDatabase')} on this cluster: {listed}",
         )
 
 

@@ -204,7 +204,7 @@ class ClusterContext:
         if restore and statements.is_sweep_due(restore.credential_sweep, cnpg.live.uid):
             raise ReconcileError(
                 "ClusterNotReady",
-                (f"{self.key} was restored, and the passwords of its old roles have not been removed yet"),
+                f"{self.key} was restored, and the passwords of its old roles have not been removed yet",
                 waiting=True,
             )
         config_map = await self.children.get(

@@ -1,6 +1,6 @@
 """Manage databases and roles through CloudNativePG.
 
-No other module in this package depends on the structure of CloudNativePG objects. The reconciler writes a cluster's role
+No other module here depends on the structure of CloudNativePG objects. The reconciler writes a cluster's role
 list in one place. PostgresDatabases request roles in their status, and their claims decide which requests count.
 """
 

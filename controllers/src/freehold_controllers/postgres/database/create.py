@@ -43,7 +43,7 @@ def require_template_allowed(resource: DatabaseResource, template: str | None) -
         )
         raise ReconcileError(
             "TemplateNotAllowed",
-            (f"template: {template} is not a template and does not belong to this resource; {remedy}"),
+            f"template: {template} is not a template and does not belong to this resource; {remedy}",
         )
 
 
@@ -128,7 +128,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         if conflict := cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
                 "OwnershipConflict",
-                (f"it is managed by {conflict}; choose another name, or remove it from that resource"),
+                f"it is managed by {conflict}; choose another name, or remove it from that resource",
             )
         if states[key] is not OwnershipState.ABSENT or not claims.has_create_attempt(key):
             # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
@@ -171,7 +171,7 @@ def _require_unlisted(
         if not ours and server.cnpg.listed_secret(role) not in (None, secret):
             remedy = "choose another name, or remove that entry"
             raise ReconcileError(
-                "OwnershipConflict", (f"role {role} is already listed in {server.cnpg.live.key}; {remedy}")
+                "OwnershipConflict", f"role {role} is already listed in {server.cnpg.live.key}; {remedy}"
             )
 
 

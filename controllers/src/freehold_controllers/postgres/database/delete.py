@@ -133,7 +133,7 @@ async def _drop_database(database: DatabaseContext) -> bool:
         if conflict := database.cluster.cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
                 "DeleteBlocked",
-                (f"it is also managed by {conflict}; delete that resource, or set deletionPolicy to Retain"),
+                f"it is also managed by {conflict}; delete that resource, or set deletionPolicy to Retain",
             )
         await claims.set_drop_intent(database.key, drop=True)
         # DROP takes a name, not an OID, so observe again immediately before the statement.
@@ -165,7 +165,7 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
         if database.roles[role].exists:
             raise ReconcileError(
                 "Deleting",
-                (f"role {role} will be dropped when it no longer owns a database and this database has its new owner"),
+                f"role {role} will be dropped when it no longer owns a database and this database has its new owner",
                 waiting=True,
             )
         if roles_status and role in (roles_status.failed or ()) and _owns_role(database, role):

@@ -167,7 +167,7 @@ class MajorUpgradeStatus(AtomicStatus):
     """Status of a major version upgrade."""
 
     phase: Literal["Blocked", "Upgrading", "Completed", "Failed"]
-    """Phase of the upgrade. Held means that the upgrade is blocked."""
+    """Phase of the upgrade."""
     source_pg_version: str
     """Major version before the upgrade."""
     target_pg_version: str
@@ -354,7 +354,7 @@ CLUSTER = CustomKind(
             Rule(
                 "!has(oldSelf.postgresVersion) || has(self.postgresVersion) && "
                 "int(self.postgresVersion.split('.')[0]) >= int(oldSelf.postgresVersion.split('.')[0])",
-                ("postgresVersion cannot be removed or set to an older major version; keep it or use a newer version"),
+                "postgresVersion cannot be removed or set to an older major version; keep it or use a newer version",
                 "postgresVersion",
             ),
         ),

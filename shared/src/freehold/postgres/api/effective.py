@@ -192,7 +192,7 @@ def _pooler_errors(effective: EffectiveSpec) -> Iterator[str]:
             "to false, or use another class"
         )
     if pooler.read_only and effective.instances == 1:
-        yield ("spec.connectionPooler.readOnly: requires a standby; remove it, or set spec.instances to 2 or more")
+        yield "spec.connectionPooler.readOnly: requires a standby; remove it, or set spec.instances to 2 or more"
     elif not effective.poolers:
         yield (
             "spec.connectionPooler: no pooler is selected; set readWrite, set readOnly with at least 2 "

@@ -230,7 +230,7 @@ WAITING_FOR_CNPG = "WaitingForCNPG"
 
 
 def build_roles_status(merged: MergedRoles, live: Object) -> ManagedRolesStatus:
-    """Build the status of the merged roles from the Cluster's status. Entries for unlisted roles are stale and ignored."""
+    """Build the status of the merged roles from the Cluster's status. Entries for unlisted roles are ignored."""
     reported = live.status.get("managedRolesStatus") or {}
     applied = (reported.get("byStatus") or {}).get("reconciled") or ()
     errors: Mapping[str, Sequence[str]] = reported.get("cannotReconcile") or {}
@@ -275,7 +275,7 @@ def role_readiness(owner: RoleOwner, roles: Collection[str], status: ManagedRole
     waiting = sorted(_pending_roles(owner, roles, reported))
     if waiting:
         return RoleReadiness(
-            ready=False, reason=WAITING_FOR_CNPG, message=(f"CloudNativePG is creating {', '.join(waiting)}")
+            ready=False, reason=WAITING_FOR_CNPG, message=f"CloudNativePG is creating {', '.join(waiting)}"
         )
     return RoleReadiness(ready=True, reason="RolesAvailable", message="all roles are up to date")
 

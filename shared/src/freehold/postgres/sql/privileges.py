@@ -49,7 +49,7 @@ class DatabaseAccess:
         return tuple(each for each in self.schemas if catalog.schema_owner(each) is None)
 
     def corrective_statements(self, catalog: Catalog) -> tuple[Sql, ...]:
-        """Return the statements that correct the privileges, to be run in one transaction. Empty if there is no drift."""
+        """Return the statements that correct the privileges, for one transaction. Empty if there is no drift."""
         return tuple(
             statement for rule in self._rules(catalog) for statement in rule.statements(self.database, catalog)
         )

@@ -76,7 +76,7 @@ async def test_externally_edited_parameter_is_reported_once_and_not_overwritten(
     full_cluster.edit(CNPG_CLUSTERS, spec={"postgresql": {"parameters": {"work_mem": "64MB"}}})
     full_cluster.declare(postgresqlConfig={"max_connections": "300"})
     await full_cluster.run(2 * RESYNC)
-    assert "work_mem was set to '64MB' by kubectl" in full_cluster.condition("ParametersApplied")
+    assert "kubectl set work_mem to '64MB'" in full_cluster.condition("ParametersApplied")
     assert parameters(full_cluster.get(CNPG_CLUSTERS).raw).items() >= {("work_mem", "64MB"), ("max_connections", "300")}
     assert full_cluster.api.writes.count(("apply", CNPG_CLUSTERS.plural, CLUSTER)) == 1
     assert full_cluster.warnings == ["ParametersConflict"]

@@ -189,7 +189,7 @@ async def test_poolers_are_ready_once_certificate_includes_their_names(running: 
 async def test_failed_pooler_reason_is_reported(full_cluster: PostgresWorld) -> None:
     full_cluster.edit(POOLERS, "orders-pooler-rw", status={"phase": "failed", "phaseReason": "no such image"})
     await full_cluster.run(0)
-    assert "orders-pooler-rw: no such image" in full_cluster.condition("Ready")
+    assert "orders-pooler-rw failed: no such image" in full_cluster.condition("Ready")
 
 
 async def test_held_major_upgrade_does_not_block_other_changes(world: PostgresWorld) -> None:

@@ -60,7 +60,7 @@ async def test_cluster_deletion_is_blocked_by_real_tenants_but_not_forged_finali
     running.declare(allowedNamespaces=None)
     running.delete()
     await running.run(SETTLE_SECONDS)
-    assert running.condition("Ready").endswith("go first: former/app")
+    assert running.condition("Ready").endswith("on this cluster: former/app")
     await former.delete_and_wait()
     assert running.find() is None
 

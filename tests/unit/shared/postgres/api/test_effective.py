@@ -170,7 +170,7 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
         {}, {}, {"pgHBA": ["host all all all md6"]}, "spec.pgHBA[0]: unknown authentication method 'md6'"
     ),
     "a request over its limit": (
-        {}, {}, {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": 1}}}, "cpu asks for 1500m"
+        {}, {}, {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": 1}}}, "cpu request 1500m exceeds"
     ),
     "more buffers than memory": (
         {},

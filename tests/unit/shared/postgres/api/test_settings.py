@@ -111,7 +111,7 @@ def test_valid_hba_rule_is_accepted(line: str) -> None:
         ("host all", "too few fields"),
         ("local all all", "too few fields"),
         ("host all all all md5 map", "invalid option"),
-        ("host all all all md5\nlocal all all trust", "one line"),
+        ("host all all all md5\nlocal all all trust", "a single line"),
         ("# nothing", "the rule is empty"),
         ("", "the rule is empty"),
     ],
@@ -125,7 +125,7 @@ def test_class_with_parameters_reserved_by_cnpg_is_rejected() -> None:
         {"postgresqlConfig": {"log_destination": "csvlog", "logging_collector": "on"}},
         {"connectionPooler": {"config": {"max_client_conn": "500", "admin_users": "me"}}},
     )
-    assert [each.split(": ")[:2] for each in CLUSTER_CLASS.validate(spec)] == [
+    assert [each.partition(";")[0].split(": ") for each in CLUSTER_CLASS.validate(spec)] == [
         ["spec.config.postgresqlConfig", "log_destination is managed by CloudNativePG"],
         ["spec.config.postgresqlConfig", "logging_collector is managed by CloudNativePG"],
         [

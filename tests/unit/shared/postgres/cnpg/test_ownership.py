@@ -45,9 +45,9 @@ def cluster_owned_by(*references: dict[str, Any]) -> Object:
             ADOPTS,
             "c-1",
             Ownership.FOREIGN,
-            "belongs to PostgresCluster orders",
+            "is owned by PostgresCluster orders",
         ),
-        (cluster_owned_by({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "belongs to ConfigMap x"),
+        (cluster_owned_by({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "is owned by ConfigMap x"),
     ],
 )
 def test_object_is_taken_over_only_with_proof_or_adoption(

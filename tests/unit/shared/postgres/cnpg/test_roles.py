@@ -247,7 +247,7 @@ def test_failing_role_degrades_only_its_owner() -> None:
         "d": (False, "RoleConflict"),
     }
     assert reasons["b"].message == "y: owns objects"
-    assert reasons["d"].message == "role x belongs to PostgresDatabase dbs/a: choose another name"
+    assert reasons["d"].message == "role x is owned by PostgresDatabase dbs/a; choose another name"
 
 
 def test_role_without_status_is_not_ready() -> None:

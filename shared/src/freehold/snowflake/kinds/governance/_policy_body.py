@@ -147,7 +147,7 @@ def signature_errors(spec: HasSignature) -> tuple[str, ...]:
     """Return a validation error for each duplicate argument name."""
     names = [each.name for each in spec.signature]
     return tuple(
-        f"spec.signature[{index}].name: {name} is another argument's name, too"
+        f"spec.signature[{index}].name: duplicate argument name {name}"
         for index, name in enumerate(names)
         if name in names[:index]
     )
@@ -156,7 +156,7 @@ def signature_errors(spec: HasSignature) -> tuple[str, ...]:
 def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
     """Return a warning for each argument name that the body must double-quote."""
     return tuple(
-        f"spec.signature[{index}].name {each.name!r} is stored as written: the body must put it in double quotes"
+        f"spec.signature[{index}].name: {each.name!r} is case-sensitive; double-quote it in the body"
         for index, each in enumerate(spec.signature)
         if needs_quotes(each.name)
     )
@@ -180,7 +180,7 @@ def _format_reference(row: Row) -> str:
 ATTACHMENT_BLOCKER = DropBlocker(
     _references_query,
     name=_format_reference,
-    remedy="take it off these first, then it is dropped",
+    remedy="detach the policy from these objects first",
     enforced_by_snowflake=True,
     forceable=False,
 )

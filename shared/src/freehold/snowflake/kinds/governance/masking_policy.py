@@ -11,7 +11,7 @@ from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
-from freehold.snowflake.model.fields import TagValues, clause, comment, tags
+from freehold.snowflake.model.fields import clause, comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change
@@ -53,8 +53,6 @@ class MaskingPolicySpec(InSchemaSpec):
         _EXEMPT, change=Change.RECREATE, observe=_observe_exempt, source="show.options", server_default=False
     )
     """Allows row access policies and other masking policies to reference columns that this policy masks."""
-    tags: TagValues | None = tags()
-    """Tags on the policy, as a map from tag name to value."""
 
 
 def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:
@@ -63,7 +61,7 @@ def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:
     with suppress(InvalidDataType):
         masked, returned = datatypes.parse(spec.signature[0].type), datatypes.parse(spec.return_data_type or "")
         if masked.signature != returned.signature:
-            return (*errors, f"spec.returnDataType: a policy that masks {masked} returns no {returned}")
+            return (*errors, f"spec.returnDataType: {returned} must match the type of the first argument, {masked}")
     return errors
 
 

@@ -18,7 +18,7 @@ from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Query
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import immutable, object_name, prop, qualified_name, ref, unsupported
+from freehold.snowflake.model.fields import immutable, object_name, prop, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, Target
@@ -97,10 +97,6 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
         max_length=100,
     )
     """Columns passed to the policy. The first must be the masked column. Defaults to the masked column only."""
-    force: bool | None = unsupported(
-        "a policy of Freehold's own is replaced anyway, and anybody else's never: leave it out"
-    )
-    """Replaces an existing policy."""
 
 
 def _bindings(spec: MaskingPolicyApplicationSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
@@ -113,7 +109,7 @@ def _relation(binding: Binding) -> tuple[str, Target]:
     """Return the ALTER and DESCRIBE keyword and the target of the table or view that contains the column."""
     holder = bindings.parse_attachment_target(binding)
     if holder.name is None:
-        raise TypeError(f"{binding} is of no column")
+        raise TypeError(f"{binding} is not a column binding")
     keyword = "TABLE" if holder.type == "EXTERNAL TABLE" else holder.type
     return keyword, Target(keyword, holder.name.parts)
 
@@ -153,7 +149,7 @@ def _unset(binding: Binding, _force: bool) -> Sql:
 
 def _references_query(target: Target) -> Sql:
     if target.binding is None:
-        raise TypeError(f"{target} is no slot")
+        raise TypeError(f"{target} is not a binding")
     keyword, relation = _relation(target.binding)
     # POLICY_REFERENCES uses the domain TABLE for all table types.
     return column_policies.references_query(Target("VIEW" if keyword == "VIEW" else "TABLE", relation.parts))
@@ -162,11 +158,11 @@ def _references_query(target: Target) -> Sql:
 def _validate(spec: MaskingPolicyApplicationSpec) -> Iterator[str]:
     if spec.using_columns and spec.using_columns[0] != spec.column_name:
         yield (
-            f"spec.usingColumns: the first column is the masked one, {spec.column_name}, and not "
-            f"{spec.using_columns[0]}: list it first"
+            f"spec.usingColumns: the first entry must be the masked column {spec.column_name}, "
+            f"not {spec.using_columns[0]}"
         )
     if duplicates := [each for each, count in Counter(spec.using_columns or ()).items() if count > 1]:
-        yield f"spec.usingColumns: {duplicates[0]} is listed twice: take one out"
+        yield f"spec.usingColumns: duplicate column {duplicates[0]}"
 
 
 MASKING_POLICY_APPLICATION = BindingKind(
@@ -190,12 +186,12 @@ MASKING_POLICY_APPLICATION = BindingKind(
         exactly_one("tableName", "tableRef", "viewRef"),
         Rule(
             "!has(self.viewRef) || self.objectType == 'VIEW'",
-            "viewRef points at a View: set objectType to VIEW",
+            "viewRef requires objectType VIEW",
             "objectType",
         ),
         Rule(
             "!has(self.tableRef) || self.objectType == 'TABLE'",
-            "tableRef points at a Table: set objectType to TABLE, or use tableName",
+            "tableRef requires objectType TABLE; for other types, use tableName",
             "objectType",
         ),
     ),

@@ -7,7 +7,7 @@ from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
-from freehold.snowflake.model.fields import TagValues, comment, tags
+from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -22,8 +22,6 @@ class RowAccessPolicySpec(InSchemaSpec):
     """Boolean SQL expression that is true for visible rows."""
     comment: Text | None = comment()
     """Comment on the policy."""
-    tags: TagValues | None = tags()
-    """Tags on the policy, as a map from tag name to value."""
 
 
 ROW_ACCESS_POLICY = ObjectKind(

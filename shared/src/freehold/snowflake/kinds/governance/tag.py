@@ -183,7 +183,7 @@ def _diff_policies(spec: Any, observed: frozenset[AttachedPolicy], tracked: Coll
     added, extra = desired - observed, observed - desired
     removed = frozenset(each for each in extra if _is_managed_policy(each, tracked))
     if foreign := sorted(map(str, extra - removed)) if desired else ():
-        message = f"holds {', '.join(foreign)} as well"
+        message = f"also contains {', '.join(foreign)}"
         yield ItemDiff("", desired, observed, change=Change.REPORT_ONLY, message=message, remedy=FOREIGN_VALUE_REMEDY)
     # A tag has one policy per data type. FORCE replaces the old policy in one statement, so no column is unmasked in
     # between. Leftover policies are unset after the next observation. FORCE is never used next to a foreign policy.
@@ -208,7 +208,9 @@ def _detach_policies(target: Target, rows: tuple[Row, ...], tracked: Collection[
     attached = [AttachedPolicy(each.parts) for each in column_policies.policies_of_type(rows, "MASKING POLICY")]
     if foreign := sorted(str(each) for each in attached if not _is_managed_policy(each, tracked)):
         return DetachPlan(foreign=tuple(f"masking policy {each}" for each in foreign))
-    return DetachPlan((Step(target.alter(sql.sql("UNSET {those}", those=_policy_list(attached)))),) if attached else ())
+    return DetachPlan(
+        (Step(target.alter(sql.sql("UNSET {policies}", policies=_policy_list(attached)))),) if attached else ()
+    )
 
 
 def _policy_list(items: Collection[AttachedPolicy], suffix: str = "") -> Sql:
@@ -289,14 +291,14 @@ class TagSpec(InSchemaSpec):
 def _validate(spec: TagSpec) -> Iterator[str]:
     on_conflict, values = spec.on_conflict, spec.allowed_values
     if duplicates := [each for each, count in Counter(values or ()).items() if count > 1]:
-        yield f"spec.allowedValues: {duplicates[0]!r} is listed twice: take one out"
+        yield f"spec.allowedValues: duplicate value {duplicates[0]!r}"
     if on_conflict == _SEQUENCE:
         if not values:
-            yield f"spec.onConflict: {_SEQUENCE} needs values in allowedValues"
+            yield f"spec.onConflict: {_SEQUENCE} requires allowedValues"
     elif on_conflict is not None and spec.no_allowed_values:
-        yield f"spec.onConflict: {on_conflict!r} is a value, and noAllowedValues allows none: leave one of them out"
+        yield f"spec.onConflict: value {on_conflict!r} is not allowed when noAllowedValues is true; remove one of them"
     elif on_conflict is not None and values and on_conflict not in values:
-        yield f"spec.onConflict: {on_conflict!r} isn't among allowedValues: add it there, or use one of them"
+        yield f"spec.onConflict: {on_conflict!r} is not in allowedValues; add it or use an allowed value"
 
 
 def _unset_on_conflict_first(
@@ -329,12 +331,12 @@ TAG = ObjectKind(
         at_most_one("maskingPolicies", "maskingPolicyRefs"),
         Rule(
             "!has(self.allowedValues) || !has(self.noAllowedValues) || !self.noAllowedValues",
-            "a tag that can have no value has no allowedValues: remove one of the two",
+            "allowedValues cannot be set when noAllowedValues is true",
             "noAllowedValues",
         ),
         Rule(
             f"!has(self.onConflict) || (has(self.propagate) && self.propagate != '{_NO_PROPAGATION}')",
-            "onConflict says what to do where propagated values meet: set propagate",
+            "onConflict requires a propagate value other than NONE",
             "onConflict",
         ),
     ),

@@ -110,13 +110,13 @@ def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
     if spec.object_type == "ACCOUNT":
         return bindings.ACCOUNT
     if spec.object_name is None:
-        raise InvalidName(f"spec.objectName: name the {spec.object_type.lower()} that has the tag")
+        raise InvalidName(f"spec.objectName: required for objectType {spec.object_type}")
     if spec.object_type == "COLUMN":
         return bindings.column(
             bindings.object_part("TABLE", *split_in_schema(spec.object_name)), spec.column_name or ""
         )
     if spec.object_type == "ICEBERG TABLE":
-        # `slots.of` would normalize the type to TABLE, which GRANT accepts but ALTER does not.
+        # `bindings.object_part` would normalize the type to TABLE, which GRANT accepts but ALTER does not.
         table = (spec.object_type, Named(split_in_schema(spec.object_name)))
         return bindings.column(table, spec.column_name) if spec.column_name else table
     count = _NAME_PART_COUNTS.get(spec.object_type, 3)
@@ -125,7 +125,7 @@ def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
     parts = split(spec.object_name)
     if len(parts) != count:
         form = ("NAME", "DATABASE.NAME")[count - 1]
-        raise InvalidName(f"spec.objectName: a {spec.object_type.lower()} is named by {form}: {spec.object_name!r}")
+        raise InvalidName(f"spec.objectName: {spec.object_name!r} must be {form} for objectType {spec.object_type}")
     return bindings.object_part(spec.object_type, *parts)
 
 
@@ -190,9 +190,9 @@ def _validate(spec: TagAssociationSpec) -> Iterator[str]:
 
 def _warnings(spec: TagAssociationSpec) -> Iterator[str]:
     if spec.object_type == "ACCOUNT":
-        yield "every object of the account inherits this value, unless it has another one"
+        yield "spec.objectType: every object in the account inherits this tag value unless it sets its own"
         if spec.object_name:
-            yield f"spec.objectName {spec.object_name!r} has no effect: the account is that of the ProviderConfig"
+            yield f"spec.objectName: {spec.object_name!r} is ignored; the tag is set on the ProviderConfig's account"
 
 
 TAG_ASSOCIATION = BindingKind(
@@ -210,12 +210,12 @@ TAG_ASSOCIATION = BindingKind(
         at_most_one("objectName", "objectRef"),
         Rule(
             "self.objectType == 'ACCOUNT' || has(self.objectName) || has(self.objectRef)",
-            "set objectName or objectRef",
+            "objectName or objectRef is required unless objectType is ACCOUNT",
             "objectName",
         ),
         Rule(
             "self.objectType == 'ICEBERG TABLE' || (self.objectType == 'COLUMN') == has(self.columnName)",
-            "columnName goes with objectType COLUMN, which needs it, or ICEBERG TABLE",
+            "columnName is required for objectType COLUMN, optional for ICEBERG TABLE, and otherwise forbidden",
             "columnName",
         ),
     ),

@@ -123,7 +123,7 @@ def _parse_json(text: str) -> Any:
 
 
 def _option_observer(keyword: str) -> FieldReader:
-    """Return an observer for an option in the format_options column, which has only the options of the format's type."""
+    """Return a reader of an option in the format_options column, which has only the options of the format type."""
 
     def read(observation: Observation) -> object:
         text = observation.row.get("format_options")
@@ -142,16 +142,11 @@ def _option(
     separate_statement: bool = False,
     **constraints: Any,
 ) -> Any:
-    """An option.
+    """Declare a file format option. The remaining arguments are as for `fields.prop`.
 
     Args:
-        keyword: its name.
-        types: of the formats that have it.
-        default: what it goes back to, as it has no UNSET; perhaps by the spec.
-        codec: as a property has it.
-        check: likewise.
-        separate_statement: likewise.
-        constraints: pydantic's.
+        types: Space-separated file format types that support the option.
+        default: Value to reset to, because there is no UNSET, or a function that derives it from the spec.
     """
     option = FormatOption(
         sql=keyword,
@@ -170,23 +165,23 @@ def _check_unambiguous(text: str) -> None:
     """Reject a value that decodes to another escape sequence, because Snowflake could read it either way."""
     decoded = decode_escapes(text)
     if decode_escapes(decoded) != decoded:
-        raise ValueError(f"it spells {decoded!r}, which is an escape sequence itself: write the characters as they are")
+        raise ValueError(f"the value decodes to {decoded!r}, which is also an escape sequence; use literal characters")
 
 
 def _check_delimiter(text: str) -> None:
     _check_unambiguous(text)
     if len(decode_escapes(text)) > MAX_DELIMITER_LENGTH:
-        raise ValueError(f"a delimiter has at most {MAX_DELIMITER_LENGTH} characters: {text!r}")
+        raise ValueError(f"{text!r} must be at most {MAX_DELIMITER_LENGTH} characters")
 
 
 def _check_single_character(text: str) -> None:
     if text.upper() != "NONE" and len(decode_escapes(text)) != 1:
-        raise ValueError(f"one character is needed, its escape sequence, or NONE: {text!r}")
+        raise ValueError(f"{text!r} must be a single character, an escape sequence or NONE")
 
 
 def _check_quote(text: str) -> None:
     if text.upper() != "NONE" and decode_escapes(text) not in ("'", '"'):
-        raise ValueError(f"a single or a double quote is needed, or NONE: {text!r}")
+        raise ValueError(f"{text!r} must be a single quote, a double quote or NONE")
 
 
 _ALL_TYPES = "CSV JSON AVRO ORC PARQUET XML"
@@ -199,7 +194,7 @@ class FormatOptions(Model):
     type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
         "TYPE", show="type", codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
     )
-    """Type of the files. Cannot be changed in place."""
+    """Type of the files."""
     compression: (
         Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
     ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))
@@ -333,34 +328,34 @@ def option_fields(model: type[Model]) -> tuple[SpecField, ...]:
 
 def _rules() -> Iterator[Rule]:
     for each in option_fields(FormatOptions):
-        types = each.property.types  # type: ignore[attr-defined]  # always an Option here
+        types = each.property.types  # type: ignore[attr-defined]  # always a FormatOption
         if set(types) != set(_ALL_TYPES.split()):
-            type_list = " and ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
+            type_list = " or ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
             yield Rule(
                 f"!has(self.{each.name}) || self.type in {list(types)}",
-                f"{each.name} is an option of {type_list}",
+                f"{each.name} requires type {type_list}",
                 each.name,
             )
     yield Rule(
         "!has(self.compression) || (self.type == 'PARQUET' ? self.compression in ['AUTO', 'LZO', 'SNAPPY', 'NONE'] : "
         "!(self.compression in ['LZO', 'SNAPPY']) && !(self.type == 'AVRO' && self.compression == 'BZ2'))",
-        "compression of PARQUET is AUTO, LZO, SNAPPY or NONE; no other type takes LZO and SNAPPY, and AVRO no BZ2",
+        "PARQUET supports only AUTO, LZO, SNAPPY and NONE; LZO and SNAPPY require PARQUET; AVRO does not support BZ2",
         "compression",
     )
     yield Rule(
         "!(has(self.compression) && has(self.snappyCompression))",
-        "set at most one of compression and snappyCompression",
+        "at most one of compression and snappyCompression may be set",
         "snappyCompression",
     )
     yield Rule(
         "!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader",
-        "a header is either skipped or parsed: set skipHeader to 0, or parseHeader to false",
+        "skipHeader must be 0 when parseHeader is true",
         "skipHeader",
     )
     yield Rule(
         "!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters) || "
         "!self.replaceInvalidCharacters",
-        "ignoreUtf8Errors and replaceInvalidCharacters mean the same: set one of them",
+        "ignoreUtf8Errors and replaceInvalidCharacters are equivalent; set only one of them",
         "ignoreUtf8Errors",
     )
 
@@ -376,4 +371,4 @@ def delimiter_errors(options: FormatOptions) -> tuple[str, ...]:
     )
     if "NONE" in (field, record) or not (field in record or record in field):
         return ()
-    return (f"fieldDelimiter {field!r} and recordDelimiter {record!r}: neither may contain the other",)
+    return (f"fieldDelimiter {field!r} and recordDelimiter {record!r} must not contain each other",)

@@ -168,7 +168,7 @@ def directory(model: type[Directory]) -> Any:
 def directory_rule(*options: str) -> Rule:
     """Return a rule that allows the given options only if the directory table is enabled."""
     unset = " && ".join(f"!has(self.{each})" for each in options)
-    return Rule(f"self.enable || ({unset})", f"{', '.join(options)}: set enable to true, or leave them out", "enable")
+    return Rule(f"self.enable || ({unset})", f"enable must be true to set any of {', '.join(options)}", "enable")
 
 
 def adoption_check(type_prefix: str, other_kind: str) -> Callable[[Observation], str | None]:
@@ -183,7 +183,7 @@ def adoption_check(type_prefix: str, other_kind: str) -> Callable[[Observation],
         stage_type = str(observation.row.get("type"))
         if stage_type.startswith(type_prefix) and "TEMPORARY" not in stage_type:
             return None
-        return f"it is a stage of type {stage_type}: use another name, or declare an {other_kind}"
+        return f"the stage has type {stage_type}; use another name or an {other_kind} resource"
 
     return check
 

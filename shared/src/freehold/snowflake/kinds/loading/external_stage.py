@@ -63,9 +63,13 @@ class StageCredentials(Model):
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
             Rule(
-                "has(self.awsKeyId) == has(self.awsSecretKey)", "awsKeyId and awsSecretKey go together", "awsSecretKey"
+                "has(self.awsKeyId) == has(self.awsSecretKey)",
+                "awsKeyId and awsSecretKey must be set together",
+                "awsSecretKey",
             ),
-            Rule("!has(self.awsToken) || has(self.awsKeyId)", "awsToken needs awsKeyId and awsSecretKey", "awsToken"),
+            Rule(
+                "!has(self.awsToken) || has(self.awsKeyId)", "awsToken requires awsKeyId and awsSecretKey", "awsToken"
+            ),
             exactly_one("awsKeyId", "awsRole", "azureSasToken"),
         )
     )
@@ -90,11 +94,11 @@ class ExternalEncryption(Model):
             only_when(
                 ("kmsKeyId",),
                 "self.type in ['AWS_SSE_KMS', 'GCS_SSE_KMS']",
-                "kmsKeyId needs type AWS_SSE_KMS or GCS_SSE_KMS",
+                "kmsKeyId requires type AWS_SSE_KMS or GCS_SSE_KMS",
             ),
             Rule(
                 "(self.type in ['AWS_CSE', 'AZURE_CSE']) == has(self.masterKey)",
-                "set masterKey exactly where type is AWS_CSE or AZURE_CSE",
+                "masterKey is required for type AWS_CSE or AZURE_CSE, and otherwise forbidden",
                 "masterKey",
             ),
         )
@@ -115,29 +119,18 @@ class ExternalDirectory(Directory):
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
-            directory_rule(
-                "autoRefresh",
-                "refreshOnCreate",
-                "notificationIntegration",
-                "notificationIntegrationRef",
-                "awsSnsTopic",
-            ),
-            at_most_one("notificationIntegration", "notificationIntegrationRef"),
+            directory_rule("autoRefresh", "refreshOnCreate", "notificationIntegration", "awsSnsTopic")
         )
     )
 
     refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
     """Refreshes the directory table when the stage is created. Defaults to true."""
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Refreshes the directory table on event notifications from the cloud provider. Cannot be changed in place."""
+    """Refreshes the directory table on event notifications from the cloud provider."""
     notification_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
     )
     """Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive."""
-    notification_integration_ref: Reference | None = ref(
-        "QueueNotificationIntegration", resolves_to="notification_integration"
-    )
-    """Reference to a QueueNotificationIntegration resource. Alternative to notificationIntegration."""
     aws_sns_topic: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
         "AWS_SNS_TOPIC", recreate_when=operator.ne
     )
@@ -228,35 +221,35 @@ EXTERNAL_STAGE = ObjectKind(
         at_most_one("storageIntegration", "storageIntegrationRef", "credentials"),
         Rule(
             f"!({_HAS_INTEGRATION}) || !has(self.usePrivatelinkEndpoint)",
-            "a storage integration says itself whether the way is private: leave usePrivatelinkEndpoint out",
+            "usePrivatelinkEndpoint cannot be set with a storage integration; set it on the integration",
             "usePrivatelinkEndpoint",
         ),
         Rule(
             "self.url.startsWith('s3compat://') == has(self.endpoint)",
-            "set endpoint exactly where url begins with s3compat://",
+            "endpoint is required for an s3compat:// url, and otherwise forbidden",
             "endpoint",
         ),
         Rule(
             f"!self.url.startsWith('s3compat://') || (!({_HAS_INTEGRATION}) && !has(self.encryption))",
-            "a stage at s3compat:// takes neither a storage integration nor encryption",
+            "an s3compat:// url does not support a storage integration or encryption",
             "url",
         ),
         only_when(
             ("awsAccessPointArn",),
             _IS_AMAZON_S3,
-            "awsAccessPointArn needs a url at Amazon S3",
+            "awsAccessPointArn requires an Amazon S3 url",
         ),
         Rule(
             "!self.url.startsWith('gcs://') || !has(self.credentials)",
-            "a stage at gcs:// takes no credentials: use a storage integration",
+            "a gcs:// url does not support credentials; use a storage integration",
             "credentials",
         ),
         Rule(
             "!has(self.credentials) || (has(self.credentials.azureSasToken) == self.url.startsWith('azure') && "
             "(!self.url.startsWith('s3compat://') || "
             "(has(self.credentials.awsKeyId) && !has(self.credentials.awsToken))))",
-            "credentials are of another cloud than url: azureSasToken at Azure, the others at Amazon S3, and awsKeyId "
-            "with awsSecretKey alone at s3compat://",
+            "credentials must match the url: azureSasToken for Azure, aws* fields for Amazon S3, and only awsKeyId "
+            "and awsSecretKey for s3compat://",
             "credentials",
         ),
         Rule(
@@ -264,26 +257,24 @@ EXTERNAL_STAGE = ObjectKind(
             "(self.encryption.type.startsWith('AWS_') && self.url.startsWith('s3')) || "
             "(self.encryption.type.startsWith('GCS_') && self.url.startsWith('gcs')) || "
             "(self.encryption.type.startsWith('AZURE_') && self.url.startsWith('azure'))",
-            "encryption is of another cloud than url",
+            "encryption.type must match the cloud provider of the url",
             "encryption",
         ),
         Rule(
             f"!has(self.directory) || !has(self.directory.awsSnsTopic) || ({_IS_AMAZON_S3})",
-            "awsSnsTopic needs a url at Amazon S3",
+            "awsSnsTopic requires an Amazon S3 url",
             "directory",
         ),
         Rule(
-            "!has(self.directory) || !(has(self.directory.notificationIntegration) || "
-            "has(self.directory.notificationIntegrationRef)) || self.url.startsWith('gcs') || "
+            "!has(self.directory) || !has(self.directory.notificationIntegration) || self.url.startsWith('gcs') || "
             "self.url.startsWith('azure')",
-            "a notification integration needs a url at Google Cloud or Azure; at Amazon S3 use awsSnsTopic",
+            "notificationIntegration requires a Google Cloud or Azure url; for Amazon S3, use awsSnsTopic",
             "directory",
         ),
         Rule(
             "!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || "
-            "self.url.startsWith('s3') || has(self.directory.notificationIntegration) || "
-            "has(self.directory.notificationIntegrationRef)",
-            "autoRefresh at Google Cloud or Azure needs notificationIntegration, which tells of changes",
+            "self.url.startsWith('s3') || has(self.directory.notificationIntegration)",
+            "autoRefresh on Google Cloud or Azure requires notificationIntegration",
             "directory",
         ),
     ),

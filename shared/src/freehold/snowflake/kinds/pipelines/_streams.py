@@ -70,7 +70,7 @@ class _SourceCodec(Codec):
 
 
 def _observe_source(observation: Observation) -> object:
-    """Observe the source name. If the source is dropped or invisible, Snowflake prints a message, which gives UNKNOWN."""
+    """Observe the source name. It is UNKNOWN for a dropped or invisible source, where Snowflake prints a message."""
     try:
         parts = split(str(observation.row.get("table_name")))
     except InvalidName:
@@ -146,7 +146,7 @@ def adoption_check(source_type: str) -> Callable[[Observation], str | None]:
 
     def check(observation: Observation) -> str | None:
         actual = observation.row.get("source_type")
-        return None if actual == source_type else f"it is a stream on another kind of source: {actual}"
+        return None if actual == source_type else f"its source type is {actual}, not {source_type}"
 
     return check
 
@@ -158,6 +158,6 @@ def check_health(observation: Observation) -> Broken | None:
     """
     row = observation.row
     if str(row.get("stale")).lower() == "true":
-        return Broken("it is stale: what changed wasn't read in time, or its source was replaced")
+        return Broken("the stream is stale because it was not consumed in time or its source was replaced")
     reason = row.get("invalid_reason")
     return Broken(str(reason)) if reason not in (None, "", "N/A") else None

@@ -138,8 +138,9 @@ def _transfer_blocker(target: Target, rows: Sequence[Row]) -> str | None:
     if not _build_graph(rows).is_linked(target.parts[-1]):
         return None
     return (
-        "is part of a graph, which its transfer would cut apart: take it out first, or suspend the root and run GRANT "
-        f"OWNERSHIP ON ALL TASKS IN SCHEMA {sql.identifier(*target.parts[:-1])}, which keeps graphs whole"
+        "is part of a task graph, which the transfer would break. Remove it from the graph first, or suspend the root "
+        f"task and run GRANT OWNERSHIP ON ALL TASKS IN SCHEMA {sql.identifier(*target.parts[:-1])}, which keeps "
+        "graphs intact"
     )
 
 
@@ -303,8 +304,8 @@ def _diff_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> Iterat
         # Resume a failed task only after a spec change. Otherwise it would keep failing.
         change=Change.CONFIRMED_DESTRUCTIVE if failed else Change.ALTER,
         actions=(_SUSPEND if spec.suspend else _RESUME,),
-        message="is false, and Snowflake has suspended the task since its runs failed" if failed else "",
-        remedy="mend what fails; a change of the spec, or ALTER TASK ... RESUME, lets it run again" if failed else "",
+        message="is false, but Snowflake suspended the task after failed runs" if failed else "",
+        remedy="fix the failure, then change the spec or run ALTER TASK ... RESUME" if failed else "",
         causes=_RESUME_TRIGGER_FIELDS,
     )
 

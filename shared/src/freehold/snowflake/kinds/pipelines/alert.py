@@ -27,7 +27,7 @@ _QUERY_CODEC = composite_fields.SqlFragment()
 
 def _check_schedule(text: str) -> None:
     if isinstance(schedules.parse_schedule(text), schedules.Interval) and "MINUTE" not in text.upper():
-        raise ValueError(f"{text!r} is no interval of an alert: write '<n> MINUTE'")
+        raise ValueError(f"invalid alert interval {text!r}; use '<n> MINUTE'")
 
 
 def _schedule_clause(schedule: str) -> Sql:
@@ -35,7 +35,7 @@ def _schedule_clause(schedule: str) -> Sql:
 
 
 def _alter_schedule(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.sql("SET {it}", it=_schedule_clause(desired))),) if desired else ()
+    return (target.alter(sql.sql("SET {clause}", clause=_schedule_clause(desired))),) if desired else ()
 
 
 def _check_condition(text: str) -> None:

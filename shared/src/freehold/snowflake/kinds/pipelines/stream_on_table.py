@@ -11,7 +11,7 @@ from freehold.base import identifiers
 from freehold.snowflake.kinds.pipelines import _streams
 from freehold.snowflake.kinds.pipelines._streams import TimeTravelPoint
 from freehold.snowflake.model.capabilities import Adoption, Health, ObjectType, Prerequisite, StatusOptions
-from freehold.snowflake.model.fields import TagValues, checked, comment, ref, tags, unsupported
+from freehold.snowflake.model.fields import checked, comment, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -46,10 +46,6 @@ class StreamOnTableSpec(InSchemaSpec):
     """Returns the table's existing rows when the stream is first consumed. Applies only at creation."""
     comment: Text | None = comment()
     """Comment on the stream."""
-    copy_grants: bool | None = unsupported("a stream is never replaced, so that its grants stay: leave it out")
-    """Keeps grants when the stream is replaced."""
-    tags: TagValues | None = tags()
-    """Tags on the stream, as a map from tag name to value."""
 
 
 STREAM_ON_TABLE = ObjectKind(
@@ -81,12 +77,12 @@ STREAM_ON_TABLE = ObjectKind(
         only_when(
             ("sourceDatabaseName", "sourceSchemaName"),
             "has(self.tableName)",
-            "tableRef says where the table lies: leave sourceDatabaseName and sourceSchemaName out",
+            "sourceDatabaseName and sourceSchemaName cannot be set with tableRef",
         ),
         only_when(
             ("sourceDatabaseName",),
             "has(self.sourceSchemaName)",
-            "name the table's schema, too: set sourceSchemaName",
+            "sourceDatabaseName requires sourceSchemaName",
         ),
     ),
 )

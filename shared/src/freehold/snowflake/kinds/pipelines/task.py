@@ -59,13 +59,13 @@ class _ConfigCodec(Codec):
 
 def _check_config(text: str) -> None:
     if "$$" in text:
-        raise ValueError(r"it is put between $$, so it can't hold that: write one as \u0024")
+        raise ValueError(r"must not contain $$, which delimits the value in SQL; escape one dollar sign as \u0024")
     try:
         parsed = orjson.loads(text)
     except orjson.JSONDecodeError as error:
-        raise ValueError(f"it is no JSON: {error}") from error
+        raise ValueError(f"invalid JSON: {error}") from error
     if not isinstance(parsed, dict):
-        raise ValueError("a JSON object is needed")  # noqa: TRY004 - field checks raise ValueError
+        raise ValueError("must be a JSON object")  # noqa: TRY004 - field checks raise ValueError
 
 
 _TASK_SESSION_PARAMETERS = {
@@ -84,7 +84,7 @@ def _alter_execute_as(target: Target, desired: str | None, _observed: object) ->
 
 def _check_interval(text: str) -> None:
     if not isinstance(schedules.parse_schedule(text), schedules.Interval):
-        raise schedules.InvalidSchedule(f"{text!r} is no interval: write '<n> MINUTES' (or HOURS, SECONDS)")
+        raise schedules.InvalidSchedule(f"invalid interval {text!r}; use '<n> SECONDS', '<n> MINUTES' or '<n> HOURS'")
 
 
 _RESET_OVERLAP_POLICY = Reset(
@@ -244,23 +244,23 @@ _SIZE_FIELDS = (
 
 def _validate(spec: TaskSpec) -> Iterator[str]:
     if (spec.session_parameters or {}).get("AUTOCOMMIT", "true").lower() != "true":
-        yield "spec.sessionParameters: AUTOCOMMIT of a task can only be true"
+        yield "spec.sessionParameters: AUTOCOMMIT must be true for a task"
     sizes = [(to_camel(each), size) for each in _SIZE_FIELDS if (size := getattr(spec, each))]
     for (low_field, low_size), (high_field, high_size) in pairwise(sizes):
         if rank(low_size) > rank(high_size):
-            yield f"spec.{low_field}: {low_size} is larger than {high_field} {high_size}: make it smaller, or that one larger"
+            yield f"spec.{low_field}: {low_size} must not be larger than {high_field} ({high_size})"
 
 
 def _warnings(spec: TaskSpec) -> tuple[str, ...]:
     is_child = bool(spec.after or spec.finalize_name or spec.finalize_ref)
     warnings = []
     if is_child and spec.suspend_task_after_num_failures is not None:
-        warnings.append("suspendTaskAfterNumFailures takes effect on the root of a graph only")
+        warnings.append("spec.suspendTaskAfterNumFailures: has no effect except on a root task")
     if spec.suspend is False and not (is_child or spec.schedule or spec.when):
-        warnings.append("the task has neither schedule, when nor after: it runs only by EXECUTE TASK")
+        warnings.append("without spec.schedule, spec.when or spec.after, the task runs only with EXECUTE TASK")
     warehouse = spec.warehouse_name
     if warehouse and warehouse != warehouse.upper():
-        warnings.append(f"warehouseName {warehouse!r}: tasks can't use a warehouse whose name has lower-case letters")
+        warnings.append(f"spec.warehouseName: tasks cannot use {warehouse!r} because it contains lowercase letters")
     return tuple(warnings)
 
 
@@ -292,29 +292,31 @@ TASK = ObjectKind(
         at_most_one("executeAsUser", "executeAsUserRef"),
         at_most_one("allowOverlappingExecution", "overlapPolicy"),
         known_parameters_rule("sessionParameters", _TASK_SESSION_PARAMETERS),
-        only_when(("schedule",), _IS_ROOT, "only a root has a schedule: leave it out, or after and finalize"),
+        only_when(("schedule",), _IS_ROOT, "schedule cannot be set with after, finalizeName or finalizeRef"),
         only_when(
-            ("after",), "!has(self.finalizeName) && !has(self.finalizeRef)", "a finalizer runs after no other task"
+            ("after",),
+            "!has(self.finalizeName) && !has(self.finalizeRef)",
+            "after cannot be set with finalizeName or finalizeRef",
         ),
-        only_when(_ROOT_ONLY_FIELDS, _IS_ROOT, f"{', '.join(_ROOT_ONLY_FIELDS)}: of the root of a graph only"),
+        only_when(_ROOT_ONLY_FIELDS, _IS_ROOT, f"only a root task can set {', '.join(_ROOT_ONLY_FIELDS)}"),
         only_when(
             ("serverlessTaskMinStatementSize", "serverlessTaskMaxStatementSize", "targetCompletionInterval"),
             "!has(self.warehouseName) && !has(self.warehouseRef)",
-            "sizes and completion interval are of tasks without a warehouse",
+            "serverless statement sizes and targetCompletionInterval cannot be set with a warehouse",
         ),
         Rule(
             "!has(self.after) || self.after.all(each, !has(each.name) || self.after.exists_one(other, "
             "has(other.name) && other.name == each.name))",
-            "a task runs after another one once: after names one twice",
+            "after must not list a task twice",
             "after",
         ),
         Rule(
             "!has(self.after) || self.after.all(each, !has(each.name) || each.name != self.name)",
-            "a task can't run after itself",
+            "a task cannot run after itself",
             "after",
         ),
         Rule(
-            "!has(self.finalizeName) || self.finalizeName != self.name", "a task can't finalize itself", "finalizeName"
+            "!has(self.finalizeName) || self.finalizeName != self.name", "a task cannot finalize itself", "finalizeName"
         ),
     ),
     validate=_validate,

@@ -136,9 +136,9 @@ def argument_errors(arguments: Sequence[RoutineArgument]) -> Iterator[str]:
     optional = False
     for index, argument in enumerate(arguments):
         if folded[index] in folded[:index]:
-            yield f"spec.arguments[{index}].name: {argument.name} is another argument's name, too; case doesn't count"
+            yield f"spec.arguments[{index}].name: duplicate argument name {argument.name} (case-insensitive)"
         if optional and argument.default_value is None:
-            yield f"spec.arguments[{index}]: it needs a defaultValue, for it follows an argument that has one"
+            yield f"spec.arguments[{index}].defaultValue: required because an earlier argument has a default"
         optional = optional or argument.default_value is not None
 
 
@@ -304,8 +304,8 @@ def routine_errors(spec: RoutineSpec) -> Iterator[str]:
     signature = f"{spec.name}({', '.join(f'{each.name} {each.type}' for each in routine_arguments)}){spec.returns}"
     if (size := len(signature.encode())) > _MAX_SIGNATURE_BYTES:
         yield (
-            f"spec.arguments: name, arguments and return type have {size} bytes, and at most {_MAX_SIGNATURE_BYTES} "
-            "together"
+            f"spec.arguments: the name, arguments and return type total {size} bytes; "
+            f"the limit is {_MAX_SIGNATURE_BYTES}"
         )
 
 
@@ -331,7 +331,7 @@ def unsupported_type_errors(
     for path, text in {**types_by_path, "spec.returns": spec.returns}.items():
         base = datatypes.parse_observed(text).base
         if base in unsupported:
-            yield f"{path}: {language} has no {base}: {remedy}"
+            yield f"{path}: {language} does not support {base}; {remedy}"
 
 
 def _argument_defaults(spec: RoutineSpec) -> list[str] | None:

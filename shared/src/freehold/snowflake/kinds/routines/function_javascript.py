@@ -35,7 +35,7 @@ _UNSUPPORTED_TYPES = frozenset({"NUMBER", "TIME", "DECFLOAT"})
 def _validate(spec: FunctionJavascriptSpec) -> Iterator[str]:
     yield from _common.routine_errors(spec)
     yield from _common.unsupported_type_errors(
-        spec, "JavaScript", _UNSUPPORTED_TYPES, "use FLOAT for numbers, VARCHAR for times"
+        spec, "JavaScript", _UNSUPPORTED_TYPES, "use FLOAT for numbers and VARCHAR for times"
     )
 
 
@@ -54,8 +54,8 @@ def _warnings(spec: FunctionJavascriptSpec) -> Iterator[str]:
         case_variants = sorted(name for name in names if name.upper() == argument.name.upper())
         if case_variants and argument.name not in names:
             yield (
-                f"spec.arguments[{index}].name: the body has {case_variants[0]}, and JavaScript knows the argument as {argument.name} "
-                "alone: write it so in the body"
+                f"spec.arguments[{index}].name: the body uses {case_variants[0]}, but JavaScript is case-sensitive; "
+                f"use {argument.name} in the body"
             )
 
 

@@ -6,20 +6,20 @@ import re
 from collections.abc import Iterator
 from typing import Annotated
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Name
 from freehold.api.resource import Rule
 from freehold.api.text import Names, SqlText, Text
 from freehold.base.identifiers import split, split_in_schema
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.kinds.routines import _common
-from freehold.snowflake.model.fields import checked, clause, keyword, unsupported
+from freehold.snowflake.model.fields import checked, clause, keyword
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import ClausePosition
 
 
 def _check_snowpark(package: str) -> None:
     if not re.fullmatch(r"snowflake-snowpark-python(==[\w.*]+)?", package):
-        raise ValueError(f"{package!r} isn't snowflake-snowpark-python, with or without ==VERSION: list it in packages")
+        raise ValueError(f"{package!r} must be snowflake-snowpark-python[==VERSION]; list other packages in packages")
 
 
 class FunctionPythonSpec(_common.FunctionSpec):
@@ -53,10 +53,6 @@ class FunctionPythonSpec(_common.FunctionSpec):
         handlers.external_access_integrations()
     )
     """External access integrations that allow the function to reach hosts outside Snowflake."""
-    external_access_integration_refs: list[Reference] | None = unsupported(
-        "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
-    )
-    """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
     secrets: list[handlers.SecretUse] | None = handlers.secrets()
     """Snowflake secrets that the function can read. Each must be allowed by one of the externalAccessIntegrations."""
     body: SqlText | None = _common.body_field(required=False)
@@ -71,10 +67,7 @@ def _validate(spec: FunctionPythonSpec) -> Iterator[str]:
     yield from _common.unsupported_type_errors(spec, "Python", _UNSUPPORTED_TYPES, "use NUMBER or FLOAT")
     yield from handlers.secret_errors(spec.secrets or ())
     if spec.is_aggregate and _common.returns_table(spec):
-        yield (
-            "spec.returns: an aggregate function returns one value, and no table: name a data type, or leave "
-            "isAggregate out"
-        )
+        yield "spec.returns: an aggregate function cannot return a table; use a scalar type or remove isAggregate"
 
 
 FUNCTION_PYTHON = _common.routine_kind(
@@ -87,11 +80,11 @@ FUNCTION_PYTHON = _common.routine_kind(
     rules=(
         Rule(
             "has(self.body) || (has(self.imports) && size(self.imports) > 0)",
-            "set body, or imports with the file that holds the handler",
+            "body is required unless imports contains the handler's file",
         ),
         Rule(
             "!has(self.isAggregate) || !self.isAggregate || !has(self.volatility) || self.volatility == 'VOLATILE'",
-            "an aggregate function can't be IMMUTABLE: leave volatility out",
+            "an aggregate function cannot be IMMUTABLE; remove volatility",
             "volatility",
         ),
     ),

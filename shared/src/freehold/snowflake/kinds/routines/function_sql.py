@@ -18,7 +18,7 @@ class FunctionSQLSpec(_common.FunctionSpec):
     """A Snowflake user-defined function whose body is a SQL expression or query."""
 
     null_input_behavior: _common.NullInputBehavior | None = unsupported(
-        "a SQL function is always called, also when an argument is NULL: leave the field out"
+        "SQL functions are always called, even with NULL arguments; remove the field"
     )
     """Behavior if an argument is NULL."""
     memoizable: bool | None = keyword(
@@ -45,10 +45,10 @@ def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:
 def _validate(spec: FunctionSQLSpec) -> Iterator[str]:
     yield from _common.routine_errors(spec)
     for reason in _memoization_blockers(spec) if spec.memoizable else ():
-        yield f"spec.memoizable: the results of a function that {reason} can't be remembered: leave it out"
+        yield f"spec.memoizable: a function that {reason} cannot be memoizable; remove the field"
     tokens = spec.body.split(maxsplit=1)
     if tokens and tokens[0].upper() not in ("BEGIN", "DECLARE") and spec.body.rstrip().endswith(";"):
-        yield "spec.body: it is one expression or one query: leave out the semicolon at its end"
+        yield "spec.body: must be a single expression or query; remove the trailing semicolon"
 
 
 FUNCTION_SQL = _common.routine_kind(
@@ -61,7 +61,7 @@ FUNCTION_SQL = _common.routine_kind(
     rules=(
         Rule(
             "!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == 'IMMUTABLE'",
-            "the results of a VOLATILE function can't be remembered: set volatility to IMMUTABLE or leave it out",
+            "a VOLATILE function cannot be memoizable; set volatility to IMMUTABLE or remove it",
             "memoizable",
         ),
     ),

@@ -108,7 +108,7 @@ def _diff_policy(
     desired: AttachedPolicy | None,
     observed: AttachedPolicy | Unknown | None,
 ) -> Iterator[ItemDiff]:
-    """Compare one policy. FORCE replaces it without leaving the column unprotected. Foreign policies are not replaced."""
+    """Compare one policy. FORCE replaces it atomically. Foreign policies are not replaced."""
     if isinstance(observed, Unknown):
         return
     current = str(observed) if observed else None
@@ -182,8 +182,8 @@ def diff_dropped_columns(
                 str(existing[name].type),
                 Change.CONFIRMED_DESTRUCTIVE,
                 (AlterAction(DROP, sql.identifier(name)),),
-                message="is listed, and still there",
-                remedy="it was added after the list had its effect: drop it yourself, or declare it in place of that",
+                message="is listed but still exists",
+                remedy="the column was added after droppedColumns was applied; drop it manually or move it to columns",
                 causes=(tracked_item_name("columns", name),),
             )
 
@@ -207,7 +207,7 @@ def _add_diff(column: TableColumn) -> ItemDiff:
         column.type,
         None,
         actions=(AlterAction(ADD, column_definition(column)),),
-        message="is declared, and missing",
+        message="is missing",
     )
 
 
@@ -216,7 +216,7 @@ def _diff_order(spec: HasTableColumns, live: Collection[str]) -> Iterator[ItemDi
     declared = [each.name for each in spec.columns]
     actual = [name for name in live if name in declared] + [name for name in declared if name not in live]
     if declared != actual:
-        message = f"keep the order of their creation in the table: {', '.join(actual)}"
+        message = f"cannot be reordered; the order in the table is {', '.join(actual)}"
         yield ItemDiff("", tuple(declared), tuple(actual), Change.REPORT_ONLY, message=message)
 
 
@@ -235,9 +235,9 @@ def _diff_undeclared(
                 None,
                 type_,
                 Change.DESTRUCTIVE,
-                message="isn't declared any more, and dropping it would lose its data",
-                remedy=f"declare it; or, if it was renamed, give the new column previousName {name}; or list it in "
-                "droppedColumns to lose it with its data",
+                message="is no longer in the spec, and dropping it would delete its data",
+                remedy=f"add it back, set previousName {name} on the new column if it was renamed, or list it in "
+                "droppedColumns to drop it with its data",
             )
         else:
             yield ItemDiff(
@@ -245,8 +245,8 @@ def _diff_undeclared(
                 None,
                 type_,
                 Change.REPORT_ONLY,
-                message=f"of type {type_} is there and isn't declared",
-                remedy="declare it, or list it in droppedColumns to lose it with its data",
+                message=f"of type {type_} exists but is not in the spec",
+                remedy="add it to columns, or list it in droppedColumns to drop it with its data",
             )
 
 
@@ -259,15 +259,15 @@ def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         yield pair.alter_diff("type", *values, sql.keywords(f"SET DATA TYPE {desired.ddl}"))
     elif not (desired.known and observed.known):
         yield pair.unalterable_diff(
-            "type", *values, Change.REPORT_ONLY, "this release doesn't know the type, and leaves it as it is"
+            "type", *values, Change.REPORT_ONLY, "the type is unknown to Freehold and is not changed"
         )
     else:
         yield pair.unalterable_diff(
             "type",
             *values,
             Change.DESTRUCTIVE,
-            f"a type can only be widened: declare {observed}; or add a column of the new type, copy what it holds, and "
-            "list the old one in droppedColumns",
+            f"a type can only be widened; use {observed}, or add a column of the new type, copy the data and "
+            "list the old column in droppedColumns",
         )
 
 
@@ -296,7 +296,7 @@ def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         desired,
         observed,
         Change.RECREATE if certain else Change.REPORT_ONLY,
-        "a default can't be changed: write it as Snowflake prints it, if that means the same",
+        "a column default is immutable; if the values are equivalent, use Snowflake's spelling",
     )
 
 
@@ -322,7 +322,7 @@ def _diff_expression(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         desired,
         observed,
         Change.REPORT_ONLY if uncertain else Change.RECREATE,
-        "an expression can't be changed: write it as Snowflake prints it, if that means the same",
+        "a column expression is immutable; if the values are equivalent, use Snowflake's spelling",
     )
 
 
@@ -350,5 +350,6 @@ def _diff_nullable(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
 
 
 _COLUMN_COMPARISONS: tuple[Callable[[ColumnPair[TableColumn]], Iterator[ItemDiff]], ...] = (
-    _diff_type, _diff_comment, _diff_default, _diff_identity, _diff_expression, _diff_collation, column_policy_diff, _diff_nullable,
+    _diff_type, _diff_comment, _diff_default, _diff_identity, _diff_expression, _diff_collation,
+    column_policy_diff, _diff_nullable,
 )  # fmt: skip

@@ -29,7 +29,7 @@ from freehold.snowflake.kinds.common.column_policies import (
     ProjectionPolicyUse,
 )
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import TagValues, attribute, checked, ref, tags
+from freehold.snowflake.model.fields import attribute, checked, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
 from freehold.snowflake.sql import datatypes, lexer
@@ -53,7 +53,7 @@ def parse_column_type(text: str) -> DataType:
         InvalidDataType: The string is not a type, or contains more than a type, such as a collation.
     """
     if datatypes.parse(text).collation is not None:
-        raise InvalidDataType(f"the collation has a field of its own, collate: {text!r}")
+        raise InvalidDataType(f"{text!r} must not include a collation; use the collate field")
     return datatypes.parse_without_collation(text)
 
 
@@ -62,7 +62,7 @@ class ColumnIdentity(Model):
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
-            Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")
+            Rule("!has(self.increment) || self.increment != 0", "increment must not be 0", "increment")
         )
     )
 
@@ -87,7 +87,7 @@ class TableColumn(ColumnWithPolicies):
             at_most_one("default", "sequence", "sequenceRef", "identity", "expression"),
             Rule(
                 "!has(self.expression) || !has(self.nullable) || self.nullable",
-                "a virtual column takes NULL: leave nullable out",
+                "nullable cannot be false when expression is set",
                 "nullable",
             ),
         )
@@ -125,8 +125,6 @@ class TableColumn(ColumnWithPolicies):
     """Masking policy on the column."""
     projection_policy: ProjectionPolicyUse | None = column_policies.column_policy_attribute()
     """Projection policy that controls who can select the column."""
-    tags: TagValues | None = tags()
-    """Tags on the column, as a map from tag name to value."""
     previous_name: PartName | None = None
     """Former name of the column. A column with this name is renamed and keeps its data. The field has no effect after
     the rename.

@@ -45,9 +45,7 @@ def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iter
     """
     for path, names in columns.items():
         yield from (
-            f"spec.{path}: column {name} is listed twice: take one out"
-            for name, count in Counter(names or ()).items()
-            if count > 1
+            f"spec.{path}: duplicate column {name}" for name, count in Counter(names or ()).items() if count > 1
         )
 
 
@@ -71,16 +69,24 @@ class Constraint(Model):
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
-            Rule(f"has(self.check) == (self.type == '{CHECK}')", "check goes with type Check", "check"),
-            Rule(f"has(self.columns) == (self.type != '{CHECK}')", "keys need columns, type Check has none", "columns"),
+            Rule(
+                f"has(self.check) == (self.type == '{CHECK}')",
+                "check is required for type Check, and otherwise forbidden",
+                "check",
+            ),
+            Rule(
+                f"has(self.columns) == (self.type != '{CHECK}')",
+                "columns is forbidden for type Check, and otherwise required",
+                "columns",
+            ),
             Rule(
                 f"has(self.foreignKey) == (self.type == '{FOREIGN}')",
-                "foreignKey goes with type ForeignKey",
+                "foreignKey is required for type ForeignKey, and otherwise forbidden",
                 "foreignKey",
             ),
             Rule(
                 "!has(self.foreignKey) || !has(self.columns) || size(self.foreignKey.columns) == size(self.columns)",
-                "a foreign key has as many columns as the key that it refers to",
+                "foreignKey.columns and columns must have the same length",
                 "foreignKey",
             ),
         )
@@ -238,7 +244,7 @@ def _apply_renames(
 
 
 def _recreate_diff(name: str, desired: str | None, observed: str | None) -> ItemDiff:
-    remedy = "constraints are made with their table only: put it back, or alter it yourself and declare what is there"
+    remedy = "constraints are only created with the table; revert the change, or alter the table manually to match"
     return ItemDiff(tracked_item_name("", name), desired, observed, Change.RECREATE, remedy=remedy)
 
 

@@ -33,10 +33,10 @@ def check(text: str) -> None:
     """
     match = _METHOD.fullmatch(text)
     if match is None:
-        raise lexer.InvalidBody("EQUALITY, SUBSTRING, GEO or FULL_TEXT of one column is needed, as in EQUALITY(ID)")
+        raise lexer.InvalidBody("must be EQUALITY, SUBSTRING, GEO or FULL_TEXT of one column, such as EQUALITY(ID)")
     lexer.check_expression(match[2])
     if match[2].strip() == "*":
-        raise lexer.InvalidBody("name the columns: Snowflake keeps no star")
+        raise lexer.InvalidBody("* is not supported, because Snowflake expands it; list each column")
 
 
 class SearchTargetsCodec(Codec):
@@ -85,9 +85,9 @@ def alter(target: Target, desired: Sequence[str] | None, observed: object) -> Se
     return tuple(
         target.alter(
             sql.sql(
-                "{verb} SEARCH OPTIMIZATION ON {those}",
+                "{verb} SEARCH OPTIMIZATION ON {targets}",
                 verb=sql.keywords(verb),
-                those=sql.join(map(lexer.to_sql, items), ", "),
+                targets=sql.join(map(lexer.to_sql, items), ", "),
             )
         )
         for verb, items in (("ADD", missing), ("DROP", extra))

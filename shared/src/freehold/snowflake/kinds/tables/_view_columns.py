@@ -159,7 +159,7 @@ def _check_schedule(text: str) -> None:
     if isinstance(parsed, schedules.Interval) and (
         "MINUTE" not in text.upper() or parsed.seconds / 60 not in _SCHEDULE_MINUTES
     ):
-        raise ValueError(f"{text!r} is no interval of data metrics: write '<n> MINUTE' with one of {_SCHEDULE_MINUTES}")
+        raise ValueError(f"invalid interval {text!r}; use '<n> MINUTE' where n is one of {_SCHEDULE_MINUTES}")
 
 
 def _observe_schedule(observation: Observation) -> object:
@@ -170,7 +170,7 @@ def _observe_schedule(observation: Observation) -> object:
 def _alter_schedule(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
     if desired is None:
         return (target.alter(sql.keywords("UNSET DATA_METRIC_SCHEDULE")),)
-    return (target.alter(sql.sql("SET DATA_METRIC_SCHEDULE = {it}", it=sql.literal(desired))),)
+    return (target.alter(sql.sql("SET DATA_METRIC_SCHEDULE = {schedule}", schedule=sql.literal(desired))),)
 
 
 def data_metric_schedule_field() -> Any:
@@ -236,7 +236,7 @@ def _diff_metrics(spec: Any, current: Mapping[Sql, bool | None], tracked: Collec
     for call in current:
         if call not in declared and f"dataMetricFunctions.{call}" in tracked:
             yield ItemDiff(
-                f".{call}", None, call.text, actions=(_metric_action("DROP", call),), message="is no longer declared"
+                f".{call}", None, call.text, actions=(_metric_action("DROP", call),), message="is no longer in the spec"
             )
     for call, suspend in declared.items():
         set_state = _metric_action("MODIFY", call, sql.keywords("SUSPEND" if suspend else "RESUME"))

@@ -55,5 +55,8 @@ SEQUENCE = ObjectKind(
     write_only={"start": (lambda spec: 1 if spec.start is None else spec.start, 1)},
     show=ShowOptions(paginated=False),
     status=StatusOptions(volatile={"next_value"}),
-    rules=(*IN_SCHEMA_RULES, Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")),
+    rules=(
+        *IN_SCHEMA_RULES,
+        Rule("!has(self.increment) || self.increment != 0", "increment must not be 0", "increment"),
+    ),
 )

@@ -37,15 +37,12 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.codecs import Codec, Collation
 from freehold.snowflake.model.fields import (
-    TagValues,
     comment,
     custom,
     items,
     keyword,
     parameter,
     prop,
-    tags,
-    unsupported,
 )
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
@@ -170,12 +167,8 @@ class TableSpec(InSchemaSpec):
     """Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as EQUALITY(ID). An
     empty list optimizes the whole table.
     """
-    copy_grants: bool | None = unsupported("a table is never replaced, so that its grants stay: leave it out")
-    """Keeps grants when the table is replaced."""
     comment: Text | None = comment()
     """Comment on the table."""
-    tags: TagValues | None = tags()
-    """Tags on the table, as a map from tag name to value."""
     dropped_columns: list[PartName] | None = _column_items(
         str,
         diff=_column_diff.diff_dropped_columns,
@@ -197,7 +190,7 @@ def _column_errors(spec: TableSpec) -> Iterator[str]:
     for index, each in enumerate(spec.columns):
         path = f"spec.columns[{index}]"
         if each.previous_name and (each.previous_name in names or previous[each.previous_name] > 1):
-            yield f"{path}.previousName: {each.previous_name} is another column's name, too"
+            yield f"{path}.previousName: {each.previous_name} is already used as a name or previousName"
 
     yield from column_policies.masking_errors(spec.columns)
 
@@ -206,9 +199,9 @@ def _type_errors(spec: TableSpec) -> Iterator[str]:
     for path, each, data_type in _parsed_types(spec):
         is_integer = data_type.base == "NUMBER" and data_type.arguments[1:] == (0,)
         if each.identity and data_type.known and not is_integer:
-            yield f"{path}.identity: only whole numbers are counted, not {data_type}"
+            yield f"{path}.identity: requires an integer type, not {data_type}"
         if each.collate is not None and data_type.known and data_type.base != "VARCHAR":
-            yield f"{path}.collate: only texts have a collation, not {data_type}"
+            yield f"{path}.collate: requires a string type, not {data_type}"
 
 
 def _parsed_types(spec: TableSpec) -> Iterator[tuple[str, TableColumn, DataType]]:
@@ -220,10 +213,7 @@ def _parsed_types(spec: TableSpec) -> Iterator[tuple[str, TableColumn, DataType]
 
 def _warnings(spec: TableSpec) -> tuple[str, ...]:
     unknown = [(path, data_type) for path, _, data_type in _parsed_types(spec) if not data_type.known]
-    return tuple(
-        f"{path}.type: {data_type} is no data type that this release knows: see whether it is misspelt"
-        for path, data_type in unknown
-    )
+    return tuple(f'{path}.type: unknown data type "{data_type}"; check the spelling' for path, data_type in unknown)
 
 
 def _constraint_errors(spec: TableSpec) -> Iterator[str]:
@@ -248,7 +238,7 @@ def _constraint_errors(spec: TableSpec) -> Iterator[str]:
         column_lists["aggregationPolicy.entityKey"] = spec.aggregation_policy.entity_key or ()
     for path, listed in column_lists.items():
         if missing := [each for each in listed if each not in names]:
-            yield f"spec.{path}: spec.columns has no {', '.join(missing)}"
+            yield f"spec.{path}: {', '.join(missing)} not found in spec.columns"
 
 
 _SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
@@ -264,7 +254,7 @@ _SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
 def _adoption_blocker(observation: Observation) -> str | None:
     for flag, description in _SPECIAL_TABLE_FLAGS.items():
         if observation.row.get(flag) == "Y":
-            return f"it is no ordinary table but {description} one"
+            return f"it is {description} table"
     return None
 
 
@@ -295,7 +285,7 @@ TABLE = ObjectKind(
                 partial(_constraints.show_keys, "EXPORTED KEYS"),
                 is_blocking=_is_from_another_table,
                 name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
-                remedy="its DROP would take it along, so drop it first",
+                remedy="drop these foreign keys first, because DROP TABLE would remove them",
                 # RESTRICT protects foreign keys in tables that the role cannot see.
                 complete=True,
             ),
@@ -308,7 +298,7 @@ TABLE = ObjectKind(
         TRANSIENT_RETENTION,
         Rule(
             f"!has(self.constraints) || self.constraints.filter(c, c.type == '{_constraints.PRIMARY}').size() <= 1",
-            "a table has at most one primary key",
+            "a table can have at most one primary key",
             "constraints",
         ),
     ),

@@ -289,14 +289,14 @@ def _validate(spec: TableConstraintSpec) -> Iterator[str]:
     ):
         if value:
             yield (
-                f"spec.properties.{name}: Snowflake leaves out, without a word, a constraint of a standard table that "
-                "asks for this: remove it, or set it to false"
+                f"spec.properties.{name}: must be false or unset, because Snowflake otherwise silently skips the "
+                "constraint on a standard table"
             )
 
 
 def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
     if spec.properties and spec.properties.rely:
-        yield "rows that break a constraint with RELY give wrong results: Snowflake doesn't check them"
+        yield "spec.properties.rely: Snowflake does not enforce the constraint; violations cause incorrect results"
 
 
 TABLE_CONSTRAINT = BindingKind(
@@ -322,19 +322,19 @@ TABLE_CONSTRAINT = BindingKind(
     prerequisite=Prerequisite(
         kind="Table",
         name=lambda _target, spec: split(spec.table_name),
-        rejected_flags={"is_hybrid": "a hybrid table, whose keys are enforced and come with its CREATE"},
+        rejected_flags={"is_hybrid": "a hybrid table, whose keys are enforced and defined in CREATE"},
     ),
     rules=(
         exactly_one("tableName", "tableRef"),
         Rule(
             "has(self.foreignKeyProperties) == (self.type == 'FOREIGN KEY')",
-            "foreignKeyProperties goes with type FOREIGN KEY",
+            "foreignKeyProperties is required for type FOREIGN KEY, and otherwise forbidden",
             "foreignKeyProperties",
         ),
         Rule(
             "!has(self.foreignKeyProperties) || "
             "size(self.foreignKeyProperties.referencesColumns) == size(self.columns)",
-            "a foreign key has as many columns as the key that it refers to",
+            "referencesColumns and columns must have the same length",
             "foreignKeyProperties",
         ),
     ),

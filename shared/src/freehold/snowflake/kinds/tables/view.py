@@ -25,15 +25,12 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.fields import (
-    TagValues,
     clause,
     comment,
     items,
     keyword_clause,
     prop,
     secure,
-    tags,
-    unsupported,
 )
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -116,8 +113,6 @@ class ViewSpec(InSchemaSpec):
     """Query that defines the view. Unqualified names resolve in the view's schema. Changes are applied with CREATE OR
     ALTER, which keeps grants, policies and tags.
     """
-    copy_grants: bool | None = unsupported("a view is never replaced, so that its grants stay: leave it out")
-    """Keeps grants when the view is replaced."""
     data_metric_schedule: Text | None = _view_columns.data_metric_schedule_field()
     """Schedule of the data metric functions: 5, 15, 30, 60, 720 or 1440 MINUTE, or a cron expression such as USING CRON
     0 8 * * * UTC.
@@ -126,23 +121,17 @@ class ViewSpec(InSchemaSpec):
     """Data metric functions on the view. Functions added by others are not removed. Requires Enterprise Edition,
     EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for Freehold's session.
     """
-    tags: TagValues | None = tags()
-    """Tags on the view, as a map from tag name to value."""
 
 
 def _validate(spec: ViewSpec) -> tuple[str, ...]:
     return tuple(column_policies.masking_errors(spec.columns or ()))
 
 
-def _warnings(spec: ViewSpec) -> tuple[str, ...]:
-    return tuple(_select_star_warnings(spec.statement))
-
-
-def _select_star_warnings(query: str) -> Iterator[str]:
-    if ("SELECT", "*") in pairwise(lexer.canonical_tokens(query)):
+def _warnings(spec: ViewSpec) -> Iterator[str]:
+    if ("SELECT", "*") in pairwise(lexer.canonical_tokens(spec.statement)):
         yield (
-            "spec.statement selects *: these are the columns of now, and the view stops working when a table gets "
-            "another one. Name the columns"
+            "spec.statement: a view with SELECT * stops working when a column is added to a source table; "
+            "list the columns instead"
         )
 
 
@@ -173,8 +162,10 @@ VIEW = ObjectKind(
     ),
     rules=(
         *IN_SCHEMA_RULES,
-        only_when(("recursive",), "has(self.columns)", "a recursive view needs columns"),
-        only_when(("dataMetricFunctions",), "has(self.dataMetricSchedule)", "set dataMetricSchedule, too"),
+        only_when(("recursive",), "has(self.columns)", "a recursive view requires columns"),
+        only_when(
+            ("dataMetricFunctions",), "has(self.dataMetricSchedule)", "dataMetricFunctions requires dataMetricSchedule"
+        ),
     ),
     validate=_validate,
     warnings=_warnings,

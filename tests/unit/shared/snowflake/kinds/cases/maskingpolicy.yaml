@@ -1,107 +1,107 @@
-# What Freehold sends for a MaskingPolicy.
-- case: a value is masked for all roles but one
+# Expected statements for MaskingPolicy.
+- case: value is masked for all roles but one
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: VARCHAR}], body: "CASE WHEN CURRENT_ROLE() = 'R' THEN VAL ELSE '***' END", comment: c, exemptOtherPolicies: true}
   create: CREATE MASKING POLICY "DB"."S"."MP" AS ("VAL" VARCHAR) RETURNS VARCHAR -> CASE WHEN CURRENT_ROLE() = 'R' THEN VAL ELSE '***' END COMMENT = 'c' EXEMPT_OTHER_POLICIES = TRUE
   drop: DROP MASKING POLICY "DB"."S"."MP"
-- case: the body is changed in place, whatever uses the policy
+- case: body is changed in place even if the policy is attached
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: VARCHAR}], body: "'***'"}
   tracked: [signature, returnDataType, body]
   show: {}
   details: {describe: [{signature: (VAL VARCHAR), return_type: VARCHAR(16777216), body: VAL}]}
   update: ['ALTER MASKING POLICY "DB"."S"."MP" SET BODY -> ''***''']
-- case: the comment is removed
+- case: comment is removed
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: VARCHAR}], body: VAL}
   tracked: [signature, returnDataType, body, comment]
   show: {comment: c}
   details: {describe: [{signature: (VAL VARCHAR), return_type: VARCHAR(16777216), body: VAL}]}
   update: [ALTER MASKING POLICY "DB"."S"."MP" UNSET COMMENT]
-- case: body and comment take a statement each
+- case: body and comment use separate statements
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: NUMBER}], body: '0', comment: d}
   tracked: [signature, returnDataType, body, comment]
   show: {comment: c}
   details: {describe: [{signature: (VAL NUMBER), return_type: 'NUMBER(38,0)', body: VAL}]}
   update: [ALTER MASKING POLICY "DB"."S"."MP" SET COMMENT = 'd', 'ALTER MASKING POLICY "DB"."S"."MP" SET BODY -> 0']
-- case: several arguments, with types that say more, and a body that ends in a comment
+- case: several arguments with parameterized types and a trailing comment in the body
   spec: {databaseName: d"b, schemaName: s.c, name: mp, signature: [{name: VAL, type: 'decimal(10, 2)'}, {name: the region, type: STRING(20)}, {name: V, type: 'vector(float, 3)'}], returnDataType: 'NUMBER(38,2)', body: "IFF(\"the region\" = 'eu', VAL, NULL) -- by region", exemptOtherPolicies: false}
   create: |-
     CREATE MASKING POLICY "d""b"."s.c"."mp" AS ("VAL" NUMBER(10,2), "the region" VARCHAR(20), "V" VECTOR(FLOAT, 3)) RETURNS NUMBER(38,2) -> IFF("the region" = 'eu', VAL, NULL) -- by region
      EXEMPT_OTHER_POLICIES = FALSE
 
-# Nothing to do
-- case: blanks, comments, case and needless quotes of a body don't count
+# No changes
+- case: whitespace, comments, case and redundant quotes in the body are ignored
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: STRING}], body: "case when current_role() = 'R'\n  then \"VAL\" -- as it is\n  else '***' end\n"}
   tracked: [signature, returnDataType, body]
   show: {}
   details: {describe: [{signature: (VAL VARCHAR), return_type: VARCHAR(134217728), body: CASE WHEN CURRENT_ROLE()='R' THEN VAL ELSE '***' END}]}
   update: []
-- case: but what stands in a string does
+- case: string literals in the body are compared exactly
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: STRING}], body: "'x  X'"}
   tracked: [signature, returnDataType, body]
   show: {}
   details: {describe: [{signature: (VAL VARCHAR), return_type: VARCHAR(16777216), body: "'x X'"}]}
   update: ['ALTER MASKING POLICY "DB"."S"."MP" SET BODY -> ''x  X''']
-- case: DESCRIBE prints types of arguments without what they say more, here and there with it
+- case: DESCRIBE may print argument types with or without parameters
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: 'NUMBER(10,2)'}, {name: CUSTOMER_ID, type: INT}, {name: A B, type: VARCHAR(5)}, {name: 'C, D VARCHAR', type: DATE}], body: VAL}
   tracked: [signature, returnDataType, body]
   show: {}
   details: {describe: [{signature: '(VAL NUMBER, CUSTOMER_ID NUMBER(38,0), A B VARCHAR, "C, D VARCHAR" DATE)', return_type: 'NUMBER(10,2)', body: val}]}
   update: []
-- case: what is exempt is read from the options
+- case: exemptOtherPolicies is read from the options
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: DATE}], body: VAL, exemptOtherPolicies: true}
   tracked: [signature, returnDataType, body, exemptOtherPolicies]
   show: {options: '{"EXEMPT_OTHER_POLICIES": "TRUE"}', comment: theirs}
   details: {describe: [{signature: (VAL DATE), return_type: DATE, body: VAL}]}
   update: []
-- case: empty options exempt nothing
+- case: empty options mean no exemption
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: DATE}], body: VAL, exemptOtherPolicies: false}
   tracked: [signature, returnDataType, body, exemptOtherPolicies]
   show: {options: ''}
   details: {describe: [{signature: (VAL DATE), return_type: DATE, body: VAL}]}
   update: []
-- case: options that can't be read tell nothing
+- case: unparsable options are not drift
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: DATE}], body: VAL, exemptOtherPolicies: true}
   tracked: [exemptOtherPolicies]
   show: {options: EXEMPT}
   details: {describe: [{signature: (VAL DATE), return_type: DATE, body: VAL}]}
   update: []
-- case: a shallow look reads neither signature nor body
+- case: shallow observation ignores signature and body
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: DATE}], body: VAL, comment: d}
   tracked: [signature, returnDataType, body, comment]
   show: {comment: c}
   shallow: true
   update: [ALTER MASKING POLICY "DB"."S"."MP" SET COMMENT = 'd']
-- case: exemptOtherPolicies stays as it is when it is removed
+- case: removed exemptOtherPolicies is not reset
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VAL, type: DATE}], body: VAL}
   tracked: [signature, returnDataType, body, exemptOtherPolicies]
   show: {options: '{"EXEMPT_OTHER_POLICIES": "TRUE"}'}
   details: {describe: [{signature: (VAL DATE), return_type: DATE, body: VAL}]}
   update: []
 
-# Another policy
-- case: no ALTER changes signature, type and exemption
+# Recreation
+- case: changing the signature, return type or exemption requires recreation
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: VALUE, type: NUMBER}], body: VALUE, exemptOtherPolicies: true}
   tracked: [signature, returnDataType, body, exemptOtherPolicies]
   show: {options: null}
   details: {describe: [{signature: (VAL VARCHAR), return_type: VARCHAR(16777216), body: VALUE}]}
   recreate: [signature, returnDataType, exemptOtherPolicies]
-- case: a policy with fewer arguments, in the manifest
+- case: removing an argument from the spec requires recreation
   old: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}, {name: B, type: INT}], body: A}
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
   recreate: [signature]
-- case: another length is told while the manifest changes, for DESCRIBE doesn't show it
+- case: length change is detected from the previous spec because DESCRIBE omits it
   old: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: VARCHAR(10)}], returnDataType: VARCHAR, body: A}
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: VARCHAR(20)}], returnDataType: VARCHAR, body: A}
   recreate: [signature]
-- case: another spelling of a type is the same policy
+- case: type alias is not a change
   old: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: 'NUMBER(38, 0)'}], returnDataType: bigint, body: A, exemptOtherPolicies: false}
   recreate: []
 
-- case: any policy can be adopted
+- case: any masking policy can be adopted
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
   adopt: {name: MP, kind: MASKING_POLICY}
   adoption_error: null
-- case: what it is set on keeps it
+- case: attachments block the drop
   spec: {databaseName: DB, schemaName: S, name: MP, signature: [{name: A, type: INT}], body: A}
   blocker_queries:
     SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => '"DB"."S"."MP"')):

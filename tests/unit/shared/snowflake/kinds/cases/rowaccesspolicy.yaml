@@ -1,27 +1,27 @@
-# What Freehold sends for a RowAccessPolicy.
+# Expected statements for RowAccessPolicy.
 - case: one role sees all rows
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: VARCHAR}], body: CURRENT_ROLE() = 'R', comment: c}
   create: CREATE ROW ACCESS POLICY "DB"."S"."RAP" AS ("A" VARCHAR) RETURNS BOOLEAN -> CURRENT_ROLE() = 'R' COMMENT = 'c'
   drop: DROP ROW ACCESS POLICY "DB"."S"."RAP"
-- case: the body is changed in place
+- case: body is changed in place
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: VARCHAR}], body: 'TRUE'}
   tracked: [signature, body]
   show: {}
   details: {describe: [{signature: (A VARCHAR), return_type: BOOLEAN, body: CURRENT_ROLE() = 'R'}]}
   update: ['ALTER ROW ACCESS POLICY "DB"."S"."RAP" SET BODY -> TRUE']
-- case: the comment is removed
+- case: comment is removed
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: VARCHAR}], body: 'TRUE'}
   tracked: [signature, body, comment]
   show: {comment: c}
   details: {describe: [{signature: (A VARCHAR), return_type: BOOLEAN, body: 'TRUE'}]}
   update: [ALTER ROW ACCESS POLICY "DB"."S"."RAP" UNSET COMMENT]
-- case: body and comment take a statement each
+- case: body and comment use separate statements
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: VARCHAR}], body: 'FALSE', comment: ''}
   tracked: [signature, body, comment]
   show: {comment: c}
   details: {describe: [{signature: (A VARCHAR), return_type: BOOLEAN, body: 'TRUE'}]}
   update: ["ALTER ROW ACCESS POLICY \"DB\".\"S\".\"RAP\" SET COMMENT = ''", 'ALTER ROW ACCESS POLICY "DB"."S"."RAP" SET BODY -> FALSE']
-- case: a body that looks rows up elsewhere, over several lines
+- case: multiline body with a subquery
   spec:
     databaseName: DB
     schemaName: S
@@ -37,48 +37,48 @@
     OR EXISTS (
       SELECT 1 FROM DB.S.REGIONS WHERE ROLE = CURRENT_ROLE() AND NAME = REGION  // theirs; and no more
     )
-- case: blanks and case of a body don't count
+- case: whitespace and case in the body are ignored
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: "a  >\r\n 1\n", comment: ''}
   tracked: [signature, body, comment]
   show: {comment: null, options: ''}
   details: {describe: [{signature: (A NUMBER), return_type: BOOLEAN, body: A > 1}]}
   update: []
-- case: names in quotes do
+- case: quoted names in the body are compared exactly
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: a, type: INT}], body: '"a" > 1'}
   tracked: [signature, body]
   show: {}
   details: {describe: [{signature: (a NUMBER), return_type: BOOLEAN, body: '"A" > 1'}]}
   update: ['ALTER ROW ACCESS POLICY "DB"."S"."RAP" SET BODY -> "a" > 1']
-- case: what the manifest leaves out is left alone
+- case: omitted fields are not managed
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: A > 1}
   tracked: [signature, body]
   show: {comment: theirs}
   details: {describe: [{signature: (A NUMBER), return_type: BOOLEAN, body: A > 1}]}
   update: []
-- case: a shallow look reads neither signature nor body
+- case: shallow observation ignores signature and body
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: A > 1}
   tracked: [signature, body]
   show: {}
   shallow: true
   update: []
-- case: no ALTER changes the signature
+- case: signature change requires recreation
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}, {name: B, type: DATE}], body: A > 1}
   tracked: [signature, body]
   show: {}
   details: {describe: [{signature: (A NUMBER), return_type: BOOLEAN, body: A > 1}]}
   recreate: [signature]
-- case: arguments in another order, in the manifest
+- case: reordering arguments in the spec requires recreation
   old: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}, {name: B, type: INT}], body: A > 1}
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: B, type: INT}, {name: A, type: INT}], body: A > 1}
   recreate: [signature]
-- case: another body is the same policy
+- case: body change does not require recreation
   old: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: A > 1, comment: c}
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INTEGER}], body: A > 2}
   recreate: []
-- case: hostile names and comment stay one statement
+- case: hostile input is escaped
   spec: {databaseName: 'd"', schemaName: 's.t', name: 'x"; --', signature: [{name: 'a" INT) --', type: INT}], body: 'TRUE', comment: "it's \\; --"}
   create: CREATE ROW ACCESS POLICY "d"""."s.t"."x""; --" AS ("a"" INT) --" NUMBER(38,0)) RETURNS BOOLEAN -> TRUE COMMENT = 'it''s \\; --'
-- case: what it is set on keeps it
+- case: attachments block the drop
   spec: {databaseName: DB, schemaName: S, name: RAP, signature: [{name: A, type: INT}], body: A > 1}
   blocker_queries:
     SELECT * FROM TABLE("DB".INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => '"DB"."S"."RAP"')):

@@ -1,57 +1,57 @@
-# What Freehold sends for a Sequence.
-- case: a name is all that is needed
+# Expected statements for Sequence.
+- case: name only
   spec: {databaseName: DB, schemaName: S, name: SQ}
   create: CREATE SEQUENCE "DB"."S"."SQ"
   drop: DROP SEQUENCE "DB"."S"."SQ"
-- case: with everything
+- case: all fields
   spec: {databaseName: DB, schemaName: S, name: SQ, start: 1, increment: 1, ordering: ORDER, comment: c}
   create: CREATE SEQUENCE "DB"."S"."SQ" START = 1 INCREMENT = 1 ORDER COMMENT = 'c'
-- case: backwards from below zero
+- case: negative start and increment
   spec: {databaseName: DB, schemaName: S, name: SQ, start: -5, increment: -9223372036854775808}
   create: CREATE SEQUENCE "DB"."S"."SQ" START = -5 INCREMENT = -9223372036854775808
-- case: another increment has a statement of its own
+- case: increment is set by a separate statement
   spec: {databaseName: DB, schemaName: S, name: SQ, increment: 10, comment: d}
   tracked: [increment, comment]
   show: {interval: 1, comment: c}
   update: [ALTER SEQUENCE "DB"."S"."SQ" SET COMMENT = 'd', ALTER SEQUENCE "DB"."S"."SQ" SET INCREMENT = 10]
-- case: a removed increment goes back to one
+- case: removed increment is reset to 1
   spec: {databaseName: DB, schemaName: S, name: SQ}
   tracked: [increment]
   show: {interval: 10}
   update: [ALTER SEQUENCE "DB"."S"."SQ" SET INCREMENT = 1]
-- case: order can be given up
+- case: ORDER can be changed to NOORDER
   spec: {databaseName: DB, schemaName: S, name: SQ, ordering: NOORDER}
   tracked: [ordering]
   show: {ordered: Y}
   update: [ALTER SEQUENCE "DB"."S"."SQ" SET NOORDER]
-- case: and not be had back
+- case: NOORDER to ORDER requires recreation
   spec: {databaseName: DB, schemaName: S, name: SQ, ordering: ORDER}
   tracked: [ordering]
   show: {ordered: N}
   recreate: [ordering]
-- case: removed, it stays as it is
+- case: removed ordering is not reset
   spec: {databaseName: DB, schemaName: S, name: SQ}
   tracked: [ordering]
   show: {ordered: N}
   update: []
-- case: a removed comment is emptied, since UNSET is refused
+- case: removed comment is set to an empty string because UNSET is rejected
   spec: {databaseName: DB, schemaName: S, name: SQ}
   tracked: [comment]
   show: {comment: c}
   update: [ALTER SEQUENCE "DB"."S"."SQ" SET COMMENT = '']
-- case: the next number is nobody's business
+- case: next value is not compared
   spec: {databaseName: DB, schemaName: S, name: SQ, start: 1, increment: 1}
   tracked: [start, increment]
   show: {next_value: 17, interval: 1}
   update: []
-- case: another start is another sequence
+- case: start change requires recreation
   old: {databaseName: DB, schemaName: S, name: SQ, start: 1}
   spec: {databaseName: DB, schemaName: S, name: SQ, start: 2}
   recreate: [start]
-- case: hostile names and comment stay one statement
+- case: hostile input is escaped
   spec: {databaseName: 'd"', schemaName: 's.t', name: 'x"; DROP SEQUENCE "Y', comment: "it's \\; --"}
   create: CREATE SEQUENCE "d"""."s.t"."x""; DROP SEQUENCE ""Y" COMMENT = 'it''s \\; --'
-- case: order is given up along with another comment
+- case: ordering and comment change together
   spec: {databaseName: DB, schemaName: S, name: SQ, ordering: NOORDER, comment: d}
   last_applied: {ordering: ORDER, comment: c}
   claim: owned
@@ -60,14 +60,14 @@
   statements:
     - ALTER SEQUENCE "DB"."S"."SQ" SET COMMENT = 'd'
     - ALTER SEQUENCE "DB"."S"."SQ" SET NOORDER
-- case: one that has vanished isn't made anew, for it would count from the start
+- case: missing sequence is not recreated because it would restart
   spec: {databaseName: DB, schemaName: S, name: SQ}
   claim: owned
   rows:
     - {name: sq}
   blocked_reason: ExternalObjectMissing
   statements: []
-- case: unless the spec says so
+- case: missing sequence is recreated if the spec allows it
   spec: {databaseName: DB, schemaName: S, name: SQ, managementPolicies: {missingPolicy: Recreate}}
   claim: owned
   rows: []

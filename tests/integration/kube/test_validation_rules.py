@@ -60,8 +60,8 @@ VALID = [
 ]
 
 INVALID = [
-    ("ExternalStage", {"url": "gcs://b/", "awsAccessPointArn": ACCESS_POINT}, "needs a url at Amazon S3"),
-    ("ExternalStage", {"url": "s3compat://b/", "endpoint": "e"} | _directory(awsSnsTopic=TOPIC), "at Amazon S3"),
+    ("ExternalStage", {"url": "gcs://b/", "awsAccessPointArn": ACCESS_POINT}, "requires an Amazon S3 url"),
+    ("ExternalStage", {"url": "s3compat://b/", "endpoint": "e"} | _directory(awsSnsTopic=TOPIC), "an Amazon S3 url"),
     ("NetworkRule", _rule("IPV4", "EGRESS"), "type IPV4 has mode INGRESS or POSTGRES_INGRESS or POSTGRES_EGRESS"),
     ("NetworkRule", _rule("HOST_PORT", "INGRESS"), "type HOST_PORT has mode EGRESS"),
     ("NetworkRule", _rule("PRIVATE_HOST_PORT", "INGRESS"), "type PRIVATE_HOST_PORT has mode EGRESS"),
@@ -71,6 +71,7 @@ INVALID = [
     ("NetworkRule", _rule("IPV4", "INGRESS") | {"valueList": ["1.2.3.4,1.2.3.5"]}, "spec.valueList[0]"),
     ("Task", {"serverlessTaskMaxStatementSize": "XXXLARGE"}, 'serverlessTaskMaxStatementSize: Unsupported value: "XXX'),
     ("Task", {"userTaskManagedInitialWarehouseSize": "X4LARGE"}, "userTaskManagedInitialWarehouseSize: Unsupported"),
+    ("Task", {"errorIntegrationRef": {"name": "n"}}, "NotSupported: "),
     ("Schema", {"userTaskManagedInitialWarehouseSize": "3X-Large"}, "userTaskManagedInitialWarehouseSize: Unsupported"),
     ("User", {"minsToUnlock": 525_600_001}, "spec.minsToUnlock"),
     ("User", {"daysToExpiry": 365_001}, "spec.daysToExpiry"),
@@ -100,8 +101,8 @@ INVALID = [
     ("ExternalStage", {"awsAccessPointArn": "arn:aws:s3:::b"}, "spec.awsAccessPointArn"),
     ("ExternalStage", {"credentials": {"awsRole": "r"}}, "spec.credentials.awsRole"),
     ("ExternalStage", _directory(awsSnsTopic=ROLE), "spec.directory.awsSnsTopic"),
-    ("ExternalStage", {"directory": {"enable": False, "autoRefresh": False}}, "set enable to true, or leave them out"),
-    ("ExternalStage", {"url": "gcs://b/"} | _directory(autoRefresh=True), "needs notificationIntegration, which tells"),
+    ("ExternalStage", {"directory": {"enable": False, "autoRefresh": False}}, "enable must be true to set any of"),
+    ("ExternalStage", {"url": "gcs://b/"} | _directory(autoRefresh=True), "Azure requires notificationIntegration"),
     ("ExternalStage", {"url": "azure://a.blob.core.windows.net/"}, "spec.url"),
     ("StorageIntegrationAWS", {"storageAWSRoleARN": "arn:aws:iam::1234:role/r"}, "spec.storageAWSRoleARN"),
     ("StorageIntegrationAWS", {"storageAWSRoleARN": "arn:aws:iam::001234567890:user/u"}, "spec.storageAWSRoleARN"),

@@ -280,7 +280,7 @@ rejections:
     - it could be redefined in place if the manifest said (volatility|nullInputBehavior|isAggregate|memoizable)
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
-    - ^Table DriftDetected. columns.* is there and isn't declared
+    - ^Table DriftDetected. columns.* exists but is not in the spec
     - ^Streamlit (?!.*'computePool').* A container runtime needs COMPUTE_POOL
     - ^Sequence ImmutableField.* ordering is "NOORDER"
     - ^\w+Stage ImmutableField.* directory is .*AUTO_REFRESH

@@ -49,8 +49,8 @@ def _collated(collation: str) -> dict[str, Any]:
 
 ERROR_CASES = [
     ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
-    ("Task", {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"}, "spec.targetCompletionInterval: 'USING CRON"),
-    ("Tag", {"noAllowedValues": True, "onConflict": "x"}, "spec.onConflict: 'x' is a value"),
+    ("Task", {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"}, "spec.targetCompletionInterval: invalid interval 'USING CRON"),
+    ("Tag", {"noAllowedValues": True, "onConflict": "x"}, "spec.onConflict: value 'x' is not allowed"),
     ("NetworkRule", _rule("IPV4", "192.0.2.0/24", "198.51.100.7"), None),
     ("NetworkRule", _rule("IPV4", "192.0.2.1", "192.0.2"), "spec.valueList[1]: '192.0.2' is no value of type IPV4"),
     ("NetworkRule", _rule("IPV4", "192.0.2.1/33"), "spec.valueList[0]: '192.0.2.1/33' is no value"),
@@ -84,17 +84,18 @@ ERROR_CASES = [
     (
         "Task",
         {"serverlessTaskMinStatementSize": "LARGE", "serverlessTaskMaxStatementSize": "X-Small"},
-        "spec.serverlessTaskMinStatementSize: LARGE is larger than serverlessTaskMaxStatementSize X-Small",
+        "spec.serverlessTaskMinStatementSize: LARGE must not be larger than serverlessTaskMaxStatementSize (X-Small)",
     ),
     (
         "Task",
         {"serverlessTaskMinStatementSize": "LARGE", "userTaskManagedInitialWarehouseSize": "MEDIUM"},
-        "spec.serverlessTaskMinStatementSize: LARGE is larger than userTaskManagedInitialWarehouseSize MEDIUM",
+        "spec.serverlessTaskMinStatementSize: LARGE must not be larger than userTaskManagedInitialWarehouseSize (MEDIUM)",
     ),
     (
         "Task",
         {"userTaskManagedInitialWarehouseSize": "2X-Large", "serverlessTaskMaxStatementSize": "XLARGE"},
-        "spec.userTaskManagedInitialWarehouseSize: 2X-Large is larger than serverlessTaskMaxStatementSize XLARGE",
+        "spec.userTaskManagedInitialWarehouseSize: 2X-Large must not be larger than "
+        "serverlessTaskMaxStatementSize (XLARGE)",
     ),
     *(
         ("Table", _collated(each), None)
@@ -136,11 +137,11 @@ ERROR_CASES = [
     ("FunctionSQL", {"returns": "TABLE (A INT, b INT, B INT)"}, "spec.returns: a column of TABLE is named 'B' twice"),
     ("FunctionSQL", {"returns": 'TABLE (A INT, "a" INT)'}, None),
     *(
-        (kind, _arguments("A", "B", "a"), "spec.arguments[2].name: a is another argument's name, too")
+        (kind, _arguments("A", "B", "a"), "spec.arguments[2].name: duplicate argument name a")
         for kind in ("FunctionSQL", "FunctionJavascript", "ProcedureSQL")
     ),
     *(
-        (kind, _signature("V", "W", "V"), "spec.signature[2].name: V is another argument's name, too")
+        (kind, _signature("V", "W", "V"), "spec.signature[2].name: duplicate argument name V")
         for kind in ("MaskingPolicy", "RowAccessPolicy")
     ),
     *((kind, _signature("V", "v"), None) for kind in ("MaskingPolicy", "RowAccessPolicy")),
@@ -187,11 +188,11 @@ WARNING_CASES = [
         (
             "FunctionJavascript",
             _arguments("X") | {"body": body},
-            "spec.arguments[0].name: the body has x, and JavaScript",
+            "spec.arguments[0].name: the body uses x, but JavaScript",
         )
         for body in ("return x * 2;", "return `twice ${x + x}`;", "return 'X' + x; /* X */")
     ),
-    ("FunctionJavascript", _arguments("x") | {"body": "return X;"}, "spec.arguments[0].name: the body has X, and"),
+    ("FunctionJavascript", _arguments("x") | {"body": "return X;"}, "spec.arguments[0].name: the body uses X, but"),
 ]
 
 

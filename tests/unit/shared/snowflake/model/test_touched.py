@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 import pytest
 
+from freehold.api.text import Names, Text
+from freehold.base.identifiers import split
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.catalog.registry import RESOURCES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import find_references
@@ -37,16 +40,21 @@ def test_plain_names_are_exact_and_completed_by_their_container() -> None:
     ]
 
 
+class _TaggedSpec(SnowflakeSpec):
+    tags: dict[Annotated[str, Names("TAG", "use", split)], Text]
+
+
 def test_nested_names_and_map_keys_are_parsed_as_sql() -> None:
     column = {"name": "C", "type": "INT", "sequence": 'd."s".q', "projectionPolicy": {"policy": "G.P.HIDE"}}
-    spec = {"columns": [column], "joinPolicy": {"policy": "G.P.J"}, "tags": {"g.t.owner": "me"}}
+    spec = {"columns": [column], "joinPolicy": {"policy": "G.P.J"}}
     assert touched("Table", IN_SCHEMA | spec) == [
         *CONTAINERS,
         "columns[0].sequence: use SEQUENCE D/s/Q",
         "columns[0].projectionPolicy.policy: use PROJECTION POLICY G/P/HIDE",
         "joinPolicy.policy: use JOIN POLICY G/P/J",
-        "tags[g.t.owner]: use TAG G/T/OWNER",
     ]
+    (tag,) = touched_objects(_TaggedSpec.model_validate({"tags": {"g.t.owner": "me"}}), {})
+    assert (tag.field, tag.verb, tag.type, tag.name) == ("tags[g.t.owner]", "use", "TAG", ("G", "T", "OWNER"))
 
 
 def test_reference_has_the_declaration_of_its_name_field() -> None:

@@ -405,7 +405,7 @@ def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any
         (
             "MaskingPolicyApplication",
             {"policyName": "D.S.P", "tableName": "D.S.T", "columnName": "C", "usingColumns": ["C", "D", "D"]},
-            "spec.usingColumns: D is listed twice",
+            "spec.usingColumns: duplicate column D",
         ),
     ],
 )

@@ -47,11 +47,11 @@ def test_escape_sequences_are_decoded(text: str, decoded: str) -> None:
 @pytest.mark.parametrize(
     ("options", "error"),
     [
-        ({"escape": "ab"}, "spec.escape: one character is needed"),
-        ({"fieldOptionallyEnclosedBy": "|"}, "spec.fieldOptionallyEnclosedBy: a single or a double quote"),
-        ({"fieldDelimiter": "x" * 21}, "spec.fieldDelimiter: a delimiter has at most 20 characters"),
-        ({"recordDelimiter": r"\\n"}, r"spec.recordDelimiter: it spells '\\n', which is an escape sequence itself"),
-        ({"dateFormat": r"YYYY\\t"}, "spec.dateFormat: it spells"),
+        ({"escape": "ab"}, "spec.escape: 'ab' must be a single character"),
+        ({"fieldOptionallyEnclosedBy": "|"}, "spec.fieldOptionallyEnclosedBy: '|' must be a single quote"),
+        ({"fieldDelimiter": "x" * 21}, f"spec.fieldDelimiter: '{'x' * 21}' must be at most 20 characters"),
+        ({"recordDelimiter": r"\\n"}, r"spec.recordDelimiter: the value decodes to '\\n', which is also an escape"),
+        ({"dateFormat": r"YYYY\\t"}, "spec.dateFormat: the value decodes to"),
         ({"fieldDelimiter": r"\n"}, "fieldDelimiter '\\n' and recordDelimiter '\\n'"),
         ({"fieldDelimiter": "||", "recordDelimiter": "|"}, "fieldDelimiter '||' and recordDelimiter '|'"),
     ],

@@ -65,9 +65,9 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
     [
         ({"schedule": "5 SECONDS"}, "spec.schedule: '5 SECONDS' isn't between"),
         ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: 'USING CRON * * * * UTC' is no schedule"),
-        ({"config": "[1]"}, "spec.config: a JSON object is needed"),
-        ({"config": "{"}, "spec.config: it is no JSON"),
-        ({"config": '{"a": "$$"}'}, "spec.config: it is put between $$"),
+        ({"config": "[1]"}, "spec.config: must be a JSON object"),
+        ({"config": "{"}, "spec.config: invalid JSON"),
+        ({"config": '{"a": "$$"}'}, "spec.config: must not contain $$"),
         ({"sqlStatement": "SELECT 1; DROP TABLE T"}, "spec.sqlStatement: ; in line 1 ends a statement"),
         ({"when": "TRUE AS SELECT 1;"}, "spec.when: ; in line 1 ends an expression"),
     ],

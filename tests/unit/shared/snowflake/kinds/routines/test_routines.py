@@ -130,33 +130,33 @@ def test_invalid_return_type_is_rejected(text: str) -> None:
 X = {"name": "X", "type": "FLOAT"}
 ERROR_CASES = [
     # Kind, fields, expected error.
-    (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: x is another argument's name, too"),
+    (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: duplicate argument name x"),
     (
         FUNCTION,
         {"arguments": [{**X, "defaultValue": "1"}, {**X, "name": "Y"}]},
-        "spec.arguments[1]: it needs a default",
+        "spec.arguments[1].defaultValue: required",
     ),
     (FUNCTION, {"arguments": [{**X, "type": "TIMESTAMP"}]}, "spec.arguments[0].type: TIMESTAMP depends on"),
     (FUNCTION, {"arguments": [{**X, "defaultValue": "1) --"}]}, "spec.arguments[0].defaultValue: ) in line 1"),
     (FUNCTION, {"returns": "TABLE (A BLOB)"}, "spec.returns: Snowflake has no type BLOB"),
-    (FUNCTION, {"arguments": [{"name": f"A{n:0200}", "type": "FLOAT"} for n in range(50)]}, "at most 9800 together"),
-    (FUNCTION, {"memoizable": True, "returns": "VARIANT"}, "spec.memoizable: the results of a function that returns V"),
+    (FUNCTION, {"arguments": [{"name": f"A{n:0200}", "type": "FLOAT"} for n in range(50)]}, "the limit is 9800"),
+    (FUNCTION, {"memoizable": True, "returns": "VARIANT"}, "spec.memoizable: a function that returns V"),
     (
         FUNCTION,
         {"memoizable": True, "arguments": [{"name": "A", "type": "ARRAY"}]},
-        "spec.memoizable: the results of a function that takes ARRAY",
+        "spec.memoizable: a function that takes ARRAY",
     ),
-    (FUNCTION, {"memoizable": True, "returns": "TABLE (A INT)"}, "spec.memoizable: the results of a function that"),
-    (FUNCTION, {"body": "SELECT 1;\n"}, "spec.body: it is one expression or one query: leave out the semicolon"),
+    (FUNCTION, {"memoizable": True, "returns": "TABLE (A INT)"}, "spec.memoizable: a function that"),
+    (FUNCTION, {"body": "SELECT 1;\n"}, "spec.body: must be a single expression or query; remove the trailing"),
     (FUNCTION, {"body": "a\0"}, "spec.body: it holds a NUL character"),
     (FUNCTION, {"body": " \n"}, "spec.body: it is empty"),
-    (KINDS["FunctionJavascript"], {"returns": "INT"}, "spec.returns: JavaScript has no NUMBER: use FLOAT"),
+    (KINDS["FunctionJavascript"], {"returns": "INT"}, "spec.returns: JavaScript does not support NUMBER; use FLOAT"),
     (KINDS["FunctionJavascript"], {"arguments": [{"name": "T", "type": "TIME"}]}, "spec.arguments[0].type: JavaScript"),
-    (PYTHON, {"returns": "DECFLOAT", "handler": "h", "runtimeVersion": "3.12"}, "spec.returns: Python has no DECFLOAT"),
+    (PYTHON, {"returns": "DECFLOAT", "handler": "h", "runtimeVersion": "3.12"}, "spec.returns: Python does not support DECFLOAT"),
     (
         PYTHON,
         {"isAggregate": True, "returns": "TABLE (A INT)", "handler": "h", "runtimeVersion": "3.12"},
-        "spec.returns: an aggregate function returns one value",
+        "spec.returns: an aggregate function cannot return a table",
     ),
     (
         PYTHON,

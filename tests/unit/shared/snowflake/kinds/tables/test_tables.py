@@ -7,6 +7,10 @@ from typing import Any
 import pytest
 
 from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
+from freehold.api.common import Reference
+from freehold.api.model import Model
+from freehold.snowflake.model.fields import ref, unsupported
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.kinds.tables import _column_diff, _columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.table import TABLE
@@ -39,15 +43,14 @@ def column_a(type_: str = "INT", **attributes: Any) -> dict[str, Any]:
 def test_key_with_duplicate_column_is_rejected(constraint: dict[str, Any], path: str) -> None:
     columns_ = ({"name": "A", "type": "INT"}, {"name": "B", "type": "INT"})
     (message,) = table_errors(*columns_, constraints=[{"name": "K", **constraint}])
-    assert message.startswith(f"spec.{path}: column ")
-    assert "listed twice" in message
+    assert message.startswith(f"spec.{path}: duplicate column ")
 
 
 def test_table_constraint_with_duplicate_column_is_rejected() -> None:
     kind = KINDS["TableConstraint"]
     spec = {"name": "K", "type": "UNIQUE", "tableName": "D.S.T", "columns": ["A", "A"]}
     (message,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
-    assert message == "spec.columns: column A is listed twice: take one out"
+    assert message == "spec.columns: duplicate column A"
 
 
 @pytest.mark.parametrize(
@@ -75,11 +78,11 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
     ("columns", "spec", "error"),
     [
         ([column_a("CLOB")], {}, "spec.columns[0].type: Snowflake has no type CLOB"),
-        ([column_a("VARCHAR COLLATE 'de'")], {}, "spec.columns[0].type: the collation has a field of its own"),
-        ([column_a("NUMBER(5,2)", identity={})], {}, "spec.columns[0].identity: only whole numbers are counted"),
-        ([column_a("FLOAT", identity={})], {}, "spec.columns[0].identity: only whole numbers are counted"),
-        ([column_a(collate="de")], {}, "spec.columns[0].collate: only texts have a collation"),
-        ([column_a(collate="")], {}, "spec.columns[0].collate: only texts have a collation"),
+        ([column_a("VARCHAR COLLATE 'de'")], {}, "spec.columns[0].type: \"VARCHAR COLLATE 'de'\" must not include"),
+        ([column_a("NUMBER(5,2)", identity={})], {}, "spec.columns[0].identity: requires an integer type"),
+        ([column_a("FLOAT", identity={})], {}, "spec.columns[0].identity: requires an integer type"),
+        ([column_a(collate="de")], {}, "spec.columns[0].collate: requires a string type"),
+        ([column_a(collate="")], {}, "spec.columns[0].collate: requires a string type"),
         ([column_a(default="1, b INT")], {}, "spec.columns[0].default: one expression is needed"),
         ([column_a(expression="1) --")], {}, "spec.columns[0].expression: ) in line 1 closes nothing"),
         ([column_a(sequence="S.SEQ")], {}, "spec.columns[0].sequence: a fully-qualified name has three parts"),
@@ -89,19 +92,19 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
             {},
             "spec.columns[0].maskingPolicy.using: the first column",
         ),
-        ([column_a(previousName="A")], {}, "spec.columns[0].previousName: A is another column's name, too"),
+        ([column_a(previousName="A")], {}, "spec.columns[0].previousName: A is already used as a name"),
         ([column_a()], {"clusterBy": ["A; DROP"]}, "spec.clusterBy[0]: ; in line 1 ends an expression"),
-        ([column_a()], {"searchOptimization": ["NEAR(A)"]}, "spec.searchOptimization[0]: EQUALITY, SUBSTRING, GEO"),
+        ([column_a()], {"searchOptimization": ["NEAR(A)"]}, "spec.searchOptimization[0]: must be EQUALITY, SUBSTRING, GEO"),
         ([column_a()], {"searchOptimization": ["EQUALITY(*)"]}, "spec.searchOptimization[0]: "),
         (
             [column_a()],
             {"constraints": [{**KEY, "columns": ["B"]}]},
-            "spec.constraints[0].columns: spec.columns has no B",
+            "spec.constraints[0].columns: B not found in spec.columns",
         ),
         (
             [column_a()],
             {"rowAccessPolicy": {**POLICY, "columns": ["B"]}},
-            "spec.rowAccessPolicy.columns: spec.columns has no",
+            "spec.rowAccessPolicy.columns: B not found in spec.columns",
         ),
     ],
 )
@@ -112,26 +115,24 @@ def test_invalid_table_is_rejected_with_field_path(
     assert message.startswith(error)
 
 
+class _Item(Model):
+    target: str | None = None
+    table_ref: Reference | None = ref("Table", resolves_to="target")
+    unknown_ref: Reference | None = ref("UnknownKind", resolves_to="target")
+    legacy: bool | None = unsupported("remove the field")
+
+
+class _Spec(SnowflakeSpec):
+    items: list[_Item]
+    item: _Item
+    legacy: bool | None = unsupported("remove the field")
+
+
 def test_unsupported_fields_and_references_are_rejected_with_field_path() -> None:
-    reference = {"name": "x"}
-    spec = {
-        "databaseName": "D",
-        "schemaName": "S",
-        "name": "T",
-        "columns": [
-            column_a(),
-            {"name": "B", "type": "INT", "maskingPolicy": {"policyRef": reference}, "tags": {"t": "v"}},
-        ],
-        "rowAccessPolicy": {"policyRef": reference, "columns": ["A"]},
-        "copyGrants": True,
-    }
-    paths = {"columns[1].maskingPolicy.policyRef", "columns[1].tags", "rowAccessPolicy.policyRef", "copyGrants"}
-    referenced_kinds = {
-        "columns[1].maskingPolicy.policyRef": "MaskingPolicy",
-        "rowAccessPolicy.policyRef": "RowAccessPolicy",
-    }
-    expected = {path for path in paths if referenced_kinds.get(path) not in KINDS}
-    assert {path for path, _ in unsupported_fields(TABLE.spec.model_validate(spec))} == expected
+    references = {"tableRef": {"name": "x"}, "unknownRef": {"name": "x"}}
+    spec = _Spec.model_validate({"items": [{}, {**references, "legacy": True}], "item": references, "legacy": True})
+    expected = {"items[1].unknownRef", "items[1].legacy", "item.unknownRef", "legacy"}
+    assert {path for path, _ in unsupported_fields(spec)} == expected
 
 
 def spec(*declared: Any) -> Any:
@@ -144,9 +145,9 @@ def spec(*declared: Any) -> Any:
     [
         (("A", "B"), ("A", "B", "C"), ""),
         (("A", "B"), ({"name": "C", "type": "DATE", "previousName": "A"}, "B"), ""),
-        (("A", "B"), ("B", "A"), "columns keep the order of their creation in the table: A, B"),
-        (("A", "B"), ("A", "N", "B"), "columns keep the order of their creation in the table: A, B, N"),
-        (("A", "B"), ("A",), "columns[B] isn't declared any more, and dropping it would lose its data: declare it; "),
+        (("A", "B"), ("B", "A"), "columns cannot be reordered; the order in the table is A, B"),
+        (("A", "B"), ("A", "N", "B"), "columns cannot be reordered; the order in the table is A, B, N"),
+        (("A", "B"), ("A",), "columns[B] is no longer in the spec, and dropping it would delete its data: add it back"),
         (("A",), (column_a("TIME"),), "columns[A].type is "),
     ],
 )
@@ -176,7 +177,7 @@ def test_dropped_column_that_reappears_is_reported_with_remedy() -> None:
     (message,) = _column_diff.diff_dropped_columns(
         with_dropped, _columns.ColumnsCodec().canonical(spec("A", "B").columns), ()
     )
-    assert "drop it yourself, or declare it" in message.remedy
+    assert "drop it manually or move it to columns" in message.remedy
 
 
 def test_attached_policies_are_tracked_by_name() -> None:

@@ -49,7 +49,11 @@ def _collated(collation: str) -> dict[str, Any]:
 
 ERROR_CASES = [
     ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
-    ("Task", {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"}, "spec.targetCompletionInterval: invalid interval 'USING CRON"),
+    (
+        "Task",
+        {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"},
+        "spec.targetCompletionInterval: invalid interval 'USING CRON",
+    ),
     ("Tag", {"noAllowedValues": True, "onConflict": "x"}, "spec.onConflict: value 'x' is not allowed"),
     ("NetworkRule", _rule("IPV4", "192.0.2.0/24", "198.51.100.7"), None),
     ("NetworkRule", _rule("IPV4", "192.0.2.1", "192.0.2"), "spec.valueList[1]: '192.0.2' is no value of type IPV4"),
@@ -89,13 +93,18 @@ ERROR_CASES = [
     (
         "Task",
         {"serverlessTaskMinStatementSize": "LARGE", "userTaskManagedInitialWarehouseSize": "MEDIUM"},
-        "spec.serverlessTaskMinStatementSize: LARGE must not be larger than userTaskManagedInitialWarehouseSize (MEDIUM)",
+        (
+            "spec.serverlessTaskMinStatementSize: LARGE must not be larger than "
+            "userTaskManagedInitialWarehouseSize (MEDIUM)"
+        ),
     ),
     (
         "Task",
         {"userTaskManagedInitialWarehouseSize": "2X-Large", "serverlessTaskMaxStatementSize": "XLARGE"},
-        "spec.userTaskManagedInitialWarehouseSize: 2X-Large must not be larger than "
-        "serverlessTaskMaxStatementSize (XLARGE)",
+        (
+            "spec.userTaskManagedInitialWarehouseSize: 2X-Large must not be larger than "
+            "serverlessTaskMaxStatementSize (XLARGE)"
+        ),
     ),
     *(
         ("Table", _collated(each), None)

@@ -8,10 +8,10 @@ import pytest
 
 from freehold.api.text import Names, Text
 from freehold.base.identifiers import split
-from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.catalog.registry import RESOURCES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import find_references
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from tests.harness.sample_manifests import load_sample
 

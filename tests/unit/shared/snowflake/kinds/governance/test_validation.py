@@ -23,7 +23,11 @@ BASES: dict[str, dict[str, Any]] = {
 
 ERROR_CASES = [
     ("Tag", {"allowedValues": ["a", "a"]}, "spec.allowedValues: duplicate value 'a'"),
-    ("Tag", {"onConflict": "ALLOWED_VALUES_SEQUENCE"}, "spec.onConflict: ALLOWED_VALUES_SEQUENCE needs values"),
+    (
+        "Tag",
+        {"onConflict": "ALLOWED_VALUES_SEQUENCE"},
+        "spec.onConflict: ALLOWED_VALUES_SEQUENCE requires allowedValues",
+    ),
     ("Tag", {"onConflict": "c", "allowedValues": ["a"]}, "spec.onConflict: 'c' is not in allowedValues"),
     ("Tag", {"onConflict": "c"}, None),
     ("Tag", {"maskingPolicies": ["P"]}, "spec.maskingPolicies[0]: a fully-qualified name has three parts"),

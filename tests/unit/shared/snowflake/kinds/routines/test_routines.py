@@ -152,7 +152,11 @@ ERROR_CASES = [
     (FUNCTION, {"body": " \n"}, "spec.body: it is empty"),
     (KINDS["FunctionJavascript"], {"returns": "INT"}, "spec.returns: JavaScript does not support NUMBER; use FLOAT"),
     (KINDS["FunctionJavascript"], {"arguments": [{"name": "T", "type": "TIME"}]}, "spec.arguments[0].type: JavaScript"),
-    (PYTHON, {"returns": "DECFLOAT", "handler": "h", "runtimeVersion": "3.12"}, "spec.returns: Python does not support DECFLOAT"),
+    (
+        PYTHON,
+        {"returns": "DECFLOAT", "handler": "h", "runtimeVersion": "3.12"},
+        "spec.returns: Python does not support DECFLOAT",
+    ),
     (
         PYTHON,
         {"isAggregate": True, "returns": "TABLE (A INT)", "handler": "h", "runtimeVersion": "3.12"},

@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
 from freehold.api.common import Reference
 from freehold.api.model import Model
-from freehold.snowflake.model.fields import ref, unsupported
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
 from freehold.snowflake.kinds.tables import _column_diff, _columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.table import TABLE
+from freehold.snowflake.model.fields import ref, unsupported
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff, hashes, validation
 
 KEY = {"name": "K", "type": "PrimaryKey", "columns": ["A"]}
@@ -94,7 +94,11 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
         ),
         ([column_a(previousName="A")], {}, "spec.columns[0].previousName: A is already used as a name"),
         ([column_a()], {"clusterBy": ["A; DROP"]}, "spec.clusterBy[0]: ; in line 1 ends an expression"),
-        ([column_a()], {"searchOptimization": ["NEAR(A)"]}, "spec.searchOptimization[0]: must be EQUALITY, SUBSTRING, GEO"),
+        (
+            [column_a()],
+            {"searchOptimization": ["NEAR(A)"]},
+            "spec.searchOptimization[0]: must be EQUALITY, SUBSTRING, GEO",
+        ),
         ([column_a()], {"searchOptimization": ["EQUALITY(*)"]}, "spec.searchOptimization[0]: "),
         (
             [column_a()],

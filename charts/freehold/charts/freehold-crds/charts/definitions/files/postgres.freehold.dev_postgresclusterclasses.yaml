@@ -262,28 +262,26 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .storage
-                  message: 'storage must be more than 0: write a size such as 50Gi'
+                  message: storage must be greater than 0, for example 50Gi
                   rule: '!has(self.storage) || quantity(string(self.storage)).isGreaterThan(quantity(''0''))'
                 - fieldPath: .walStorage
-                  message: 'walStorage must be more than 0: write a size such as 50Gi'
+                  message: walStorage must be greater than 0, for example 50Gi
                   rule: '!has(self.walStorage) || quantity(string(self.walStorage)).isGreaterThan(quantity(''0''))'
                 - fieldPath: .postgresImage
-                  message: postgresImage must be an image with a tag, such as ghcr.io/cloudnative-pg/postgresql:17.6; a digest
-                    may follow, and a scheme (https://) doesn't belong to it
+                  message: postgresImage must be an image with a tag and an optional digest, without a scheme, such as ghcr.io/cloudnative-pg/postgresql:17.6
                   rule: '!has(self.postgresImage) || self.postgresImage.matches(r''^([^\s:@/]+(:[0-9]+)?/)?[^\s:@]+:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[A-Za-z][A-Za-z0-9]*([+._-][A-Za-z][A-Za-z0-9]*)*:[0-9A-Fa-f]{32,})?$'')'
                 - fieldPath: .postgresImage
-                  message: 'postgresImage can''t have the tag latest, which doesn''t tell the version: use a tag such as 17.6'
+                  message: postgresImage cannot use the tag latest; use a version tag such as 17.6
                   rule: '!has(self.postgresImage) || !self.postgresImage.matches('':latest(@|$)'')'
                 - fieldPath: .postgresImage
-                  message: 'postgresImage has a tag of another major version than postgresVersion: set both to the same one'
+                  message: the tag of postgresImage must have the same major version as postgresVersion
                   rule: '!has(self.postgresImage) || !has(self.postgresVersion) || self.postgresImage.matches(''^[^@]*:''
                     + self.postgresVersion.split(''.'')[0] + ''([-._A-Za-z][^/@]*)?(@.*)?$'')'
                 - fieldPath: .backup
-                  message: 'backup.schedule is needed while backup.enabled is true: write when, as in 0 2 * * *'
+                  message: backup.schedule is required when backup.enabled is true, for example 0 2 * * *
                   rule: '!has(self.backup) || !has(self.backup.enabled) || !self.backup.enabled || has(self.backup.schedule)'
                 - fieldPath: .monitoring
-                  message: 'monitoring.connectionPoolerMetrics needs connectionPooler.enabled: there is nothing to scrape
-                    without'
+                  message: monitoring.connectionPoolerMetrics requires connectionPooler.enabled
                   rule: '!has(self.monitoring) || !has(self.monitoring.connectionPoolerMetrics) || !self.monitoring.connectionPoolerMetrics.enabled
                     || has(self.connectionPooler) && has(self.connectionPooler.enabled) && self.connectionPooler.enabled'
                 - rule: self == oldSelf
@@ -811,33 +809,31 @@ spec:
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Source
-                  of the server certificates.'
+                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls. Source of the server
+                  certificates.'
             required:
             - provisioner
             type: object
             x-kubernetes-validations:
             - rule: (!has(self.cnpg)) || (self.provisioner == 'postgresql.cnpg.io')
-              message: cnpg needs provisioner postgresql.cnpg.io
+              message: cnpg requires provisioner postgresql.cnpg.io
               fieldPath: .cnpg
             - rule: self.provisioner != 'postgresql.cnpg.io' || has(self.cnpg)
-              message: 'provisioner postgresql.cnpg.io needs cnpg: write cnpg: {}'
+              message: 'provisioner postgresql.cnpg.io requires cnpg; for the defaults, set cnpg: {}'
             - rule: '!(has(self.config.connectionPooler) && has(self.config.connectionPooler.enabled) && self.config.connectionPooler.enabled)
                 || has(self.cnpg) && has(self.cnpg.connectionPooler)'
-              message: 'config.connectionPooler.enabled needs cnpg.connectionPooler: write how poolers are set up, {} will
-                do'
+              message: config.connectionPooler.enabled requires cnpg.connectionPooler; for the defaults, set it to {}
               fieldPath: .config
             - rule: '!(has(self.config.backup) && has(self.config.backup.enabled) && self.config.backup.enabled) || has(self.cnpg)
                 && has(self.cnpg.backup) && (has(self.cnpg.backup.volumeSnapshot) || has(self.cnpg.backup.barmanObjectStore))'
-              message: 'config.backup.enabled needs cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore: write where
-                backups go'
+              message: config.backup.enabled requires cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore
               fieldPath: .config
             - rule: has(self.config) == has(oldSelf.config)
               message: 'config can''t be added or removed: it is part of what the object is; make another resource, and delete
                 this one when it isn''t needed'
               fieldPath: .config
             - rule: '!has(self.tls)'
-              message: 'NotSupported: certificates are CloudNativePG''s own, and renewed by it; leave tls out'
+              message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'
               fieldPath: .tls
           status:
             description: Observed state of the class.

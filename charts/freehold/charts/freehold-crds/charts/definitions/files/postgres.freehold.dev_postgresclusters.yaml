@@ -371,20 +371,20 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .value
-                      message: recoveryTarget needs a value, unless its type is immediate, which takes none
+                      message: recoveryTarget requires a value, except with type immediate, which does not allow one
                       rule: (self.type == 'immediate') == (!has(self.value) || self.value == '')
                     - fieldPath: .value
-                      message: value must be a time as in 2026-09-30T02:15:00Z
+                      message: value must be a timestamp such as 2026-09-30T02:15:00Z
                       rule: self.type != 'time' || !has(self.value) || self.value.matches(r'^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt
                         ][0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?([Zz]|[+-][0-9]{2}:[0-9]{2})$')
                     - fieldPath: .value
-                      message: value must be a position in the log as in 0/3000060
+                      message: value must be an LSN such as 0/3000060
                       rule: self.type != 'lsn' || !has(self.value) || self.value.matches(r'^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$')
                     - fieldPath: .value
-                      message: value must be a transaction's number below 2^32
+                      message: value must be a transaction ID below 2^32
                       rule: self.type != 'xid' || !has(self.value) || self.value.matches(r'^[0-9]{1,10}$')
                     - fieldPath: .value
-                      message: value must be a restore point's name of up to 63 bytes
+                      message: value must be a restore point name of at most 63 bytes
                       rule: self.type != 'name' || !has(self.value) || self.value.matches(r'^[^\x00-\x1f\x7f]{1,63}$')
                 type: object
                 x-kubernetes-validations:
@@ -392,14 +392,15 @@ spec:
                   rule: '(has(self.volumeSnapshot) ? 1 : 0) + (has(self.objectStorage) ? 1 : 0) + (has(self.cluster) ? 1 :
                     0) == 1'
                 - fieldPath: .recoveryTarget
-                  message: 'recoveryTarget needs volumeSnapshot or objectStorage: a cluster that runs is copied as it is'
+                  message: recoveryTarget requires volumeSnapshot or objectStorage; a running cluster is cloned in its current
+                    state
                   rule: '!has(self.recoveryTarget) || !has(self.cluster)'
                 - fieldPath: .recoveryTarget
-                  message: 'recoveryTarget needs volumeSnapshot.walArchive: a snapshot alone can''t be taken further'
+                  message: recoveryTarget requires volumeSnapshot.walArchive, to replay the changes after the snapshot
                   rule: '!has(self.recoveryTarget) || !has(self.volumeSnapshot) || has(self.volumeSnapshot.walArchive)'
                 - fieldPath: .recoveryTarget
-                  message: 'recoveryTarget must have type time or lsn with objectStorage: others don''t tell which backup
-                    to take'
+                  message: recoveryTarget must have type time or lsn with objectStorage, because other types do not identify
+                    a backup
                   rule: '!has(self.recoveryTarget) || !has(self.objectStorage) || self.recoveryTarget.type in [''time'', ''lsn'']'
                 - rule: self == oldSelf
                   message: 'bootstrapFrom can''t be changed: it is part of what the object is; make another resource, and
@@ -501,48 +502,44 @@ spec:
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: certificates are CloudNativePG''s own, and renewed by it; leave tls out. Additional
-                  names for the server certificate.'
+                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls. Additional names
+                  for the server certificate.'
               blueGreen:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: upgrades are done in place: set postgresMajorUpgradeConfig.allow. Blue/green
-                  upgrades through a second cluster.'
+                description: 'Not supported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead.
+                  Blue/green upgrades through a second cluster.'
             required:
             - class
             type: object
             x-kubernetes-validations:
             - rule: '!has(self.storage) || quantity(string(self.storage)).isGreaterThan(quantity(''0''))'
-              message: 'storage must be more than 0: write a size such as 50Gi'
+              message: storage must be greater than 0, for example 50Gi
               fieldPath: .storage
             - rule: '!has(self.walStorage) || quantity(string(self.walStorage)).isGreaterThan(quantity(''0''))'
-              message: 'walStorage must be more than 0: write a size such as 50Gi'
+              message: walStorage must be greater than 0, for example 50Gi
               fieldPath: .walStorage
             - rule: '!has(self.postgresImage) || self.postgresImage.matches(r''^([^\s:@/]+(:[0-9]+)?/)?[^\s:@]+:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[A-Za-z][A-Za-z0-9]*([+._-][A-Za-z][A-Za-z0-9]*)*:[0-9A-Fa-f]{32,})?$'')'
-              message: postgresImage must be an image with a tag, such as ghcr.io/cloudnative-pg/postgresql:17.6; a digest
-                may follow, and a scheme (https://) doesn't belong to it
+              message: postgresImage must be an image with a tag and an optional digest, without a scheme, such as ghcr.io/cloudnative-pg/postgresql:17.6
               fieldPath: .postgresImage
             - rule: '!has(self.postgresImage) || !self.postgresImage.matches('':latest(@|$)'')'
-              message: 'postgresImage can''t have the tag latest, which doesn''t tell the version: use a tag such as 17.6'
+              message: postgresImage cannot use the tag latest; use a version tag such as 17.6
               fieldPath: .postgresImage
             - rule: '!has(self.postgresImage) || !has(self.postgresVersion) || self.postgresImage.matches(''^[^@]*:'' + self.postgresVersion.split(''.'')[0]
                 + ''([-._A-Za-z][^/@]*)?(@.*)?$'')'
-              message: 'postgresImage has a tag of another major version than postgresVersion: set both to the same one'
+              message: the tag of postgresImage must have the same major version as postgresVersion
               fieldPath: .postgresImage
             - rule: '!has(oldSelf.storage) || has(self.storage) && quantity(string(self.storage)).compareTo(quantity(string(oldSelf.storage)))
                 >= 0'
-              message: 'storage can''t shrink, and can''t be taken out again: volumes only grow; set it to what it was, or
-                more'
+              message: storage cannot be reduced or removed, because volumes cannot shrink; keep or increase it
               fieldPath: .storage
             - rule: '!has(oldSelf.walStorage) || has(self.walStorage) && quantity(string(self.walStorage)).compareTo(quantity(string(oldSelf.walStorage)))
                 >= 0'
-              message: 'walStorage can''t shrink, and can''t be taken out again: volumes only grow; set it to what it was,
-                or more'
+              message: walStorage cannot be reduced or removed, because volumes cannot shrink; keep or increase it
               fieldPath: .walStorage
             - rule: '!has(oldSelf.postgresVersion) || has(self.postgresVersion) && int(self.postgresVersion.split(''.'')[0])
                 >= int(oldSelf.postgresVersion.split(''.'')[0])'
-              message: 'postgresVersion can''t go back to an older major version, and can''t be taken out again: set it to
-                what it was, or a newer one'
+              message: postgresVersion cannot be removed or set to an older major version; keep it or use a newer version
               fieldPath: .postgresVersion
             - rule: has(self.bootstrapFrom) == has(oldSelf.bootstrapFrom)
               message: 'bootstrapFrom can''t be added or removed: it is part of what the object is; make another resource,
@@ -553,10 +550,10 @@ spec:
                 and delete this one when it isn''t needed'
               fieldPath: .passwordConfig
             - rule: '!has(self.tls)'
-              message: 'NotSupported: certificates are CloudNativePG''s own, and renewed by it; leave tls out'
+              message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'
               fieldPath: .tls
             - rule: '!has(self.blueGreen)'
-              message: 'NotSupported: upgrades are done in place: set postgresMajorUpgradeConfig.allow'
+              message: 'NotSupported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead'
               fieldPath: .blueGreen
           status:
             description: Observed state of the cluster. In addition to Ready, the conditions include Available (CloudNativePG
@@ -901,20 +898,20 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - fieldPath: .value
-                          message: recoveryTarget needs a value, unless its type is immediate, which takes none
+                          message: recoveryTarget requires a value, except with type immediate, which does not allow one
                           rule: (self.type == 'immediate') == (!has(self.value) || self.value == '')
                         - fieldPath: .value
-                          message: value must be a time as in 2026-09-30T02:15:00Z
+                          message: value must be a timestamp such as 2026-09-30T02:15:00Z
                           rule: self.type != 'time' || !has(self.value) || self.value.matches(r'^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt
                             ][0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?([Zz]|[+-][0-9]{2}:[0-9]{2})$')
                         - fieldPath: .value
-                          message: value must be a position in the log as in 0/3000060
+                          message: value must be an LSN such as 0/3000060
                           rule: self.type != 'lsn' || !has(self.value) || self.value.matches(r'^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$')
                         - fieldPath: .value
-                          message: value must be a transaction's number below 2^32
+                          message: value must be a transaction ID below 2^32
                           rule: self.type != 'xid' || !has(self.value) || self.value.matches(r'^[0-9]{1,10}$')
                         - fieldPath: .value
-                          message: value must be a restore point's name of up to 63 bytes
+                          message: value must be a restore point name of at most 63 bytes
                           rule: self.type != 'name' || !has(self.value) || self.value.matches(r'^[^\x00-\x1f\x7f]{1,63}$')
                     type: object
                     x-kubernetes-map-type: atomic
@@ -955,9 +952,9 @@ spec:
                   description: Status of a major version upgrade.
                   properties:
                     phase:
-                      description: Phase of the upgrade. Held means that the upgrade is blocked.
+                      description: Phase of the upgrade.
                       enum:
-                      - Held
+                      - Blocked
                       - Upgrading
                       - Completed
                       - Failed
@@ -989,5 +986,5 @@ spec:
               observedGeneration: -1
         x-kubernetes-validations:
         - rule: size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
-          message: 'metadata.name must have at most 50 characters, begin with a small letter, and hold but small letters,
-            digits and hyphens: objects made for it are named after it'
+          message: metadata.name must have at most 50 characters, start with a lowercase letter, and contain only lowercase
+            letters, digits and hyphens, because child objects are named after it

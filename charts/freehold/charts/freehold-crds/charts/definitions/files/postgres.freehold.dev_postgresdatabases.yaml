@@ -306,7 +306,7 @@ spec:
                       - externalRWSecretRef
                       type: object
                       x-kubernetes-validations:
-                      - message: 'each role needs a Secret of its own: name different ones'
+                      - message: each role must have a different Secret
                         rule: self.externalAdminSecretRef.name != self.externalRWSecretRef.name && (!has(self.externalROSecretRef)
                           || self.externalROSecretRef.name != self.externalAdminSecretRef.name && self.externalROSecretRef.name
                           != self.externalRWSecretRef.name)
@@ -336,37 +336,36 @@ spec:
                             type: object
                           maxItems: 100
                           type: array
-                          description: 'Not supported: list them in monitoring.customQueriesConfigMap of the PostgresCluster,
-                            with target_databases naming this one. ConfigMap keys that contain additional metrics queries.'
+                          description: 'Not supported: add them to monitoring.customQueriesConfigMap of the PostgresCluster,
+                            with this database in target_databases. ConfigMap keys that contain additional metrics queries.'
                       type: object
                       x-kubernetes-validations:
                       - rule: '!has(self.customQueriesConfigMap)'
-                        message: 'NotSupported: list them in monitoring.customQueriesConfigMap of the PostgresCluster, with
-                          target_databases naming this one'
+                        message: 'NotSupported: add them to monitoring.customQueriesConfigMap of the PostgresCluster, with
+                          this database in target_databases'
                         fieldPath: .customQueriesConfigMap
                   required:
                   - name
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .icuLocale
-                    message: icuLocale needs localeProvider icu
+                    message: icuLocale requires localeProvider icu
                     rule: '!has(self.icuLocale) || has(self.localeProvider) && self.localeProvider == ''icu'''
                   - fieldPath: .icuRules
-                    message: icuRules needs localeProvider icu
+                    message: icuRules requires localeProvider icu
                     rule: '!has(self.icuRules) || has(self.localeProvider) && self.localeProvider == ''icu'''
                   - fieldPath: .builtinLocale
-                    message: builtinLocale needs localeProvider builtin
+                    message: builtinLocale requires localeProvider builtin
                     rule: '!has(self.builtinLocale) || has(self.localeProvider) && self.localeProvider == ''builtin'''
                   - fieldPath: .allowConnections
-                    message: 'allowConnections: false leaves no way to see to extensions and schemas: take these out, or set
-                      it to true'
+                    message: extensions and schemas require allowConnections; remove them or set it to true
                     rule: '!has(self.allowConnections) || self.allowConnections || (!has(self.extensions) || size(self.extensions)
                       == 0) && (!has(self.schemas) || size(self.schemas) == 0)'
                   - fieldPath: .roRoleName
-                    message: 'roRoleName needs readOnlyRole: true'
+                    message: 'roRoleName requires readOnlyRole: true'
                     rule: '!has(self.roRoleName) || self.readOnlyRole'
                   - fieldPath: .passwordConfig
-                    message: 'passwordConfig.externalROSecretRef needs readOnlyRole: true'
+                    message: 'passwordConfig.externalROSecretRef requires readOnlyRole: true'
                     rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole'
                   - rule: has(self.template) == has(oldSelf.template)
                     message: 'template can''t be added or removed: it is part of what the object is; make another resource,
@@ -635,5 +634,5 @@ spec:
               observedGeneration: -1
         x-kubernetes-validations:
         - rule: size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
-          message: 'metadata.name must have at most 50 characters, begin with a small letter, and hold but small letters,
-            digits and hyphens: objects made for it are named after it'
+          message: metadata.name must have at most 50 characters, start with a lowercase letter, and contain only lowercase
+            letters, digits and hyphens, because child objects are named after it

@@ -341,10 +341,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .awsSecretKey
-                  message: awsKeyId and awsSecretKey go together
+                  message: awsKeyId and awsSecretKey must be set together
                   rule: has(self.awsKeyId) == has(self.awsSecretKey)
                 - fieldPath: .awsToken
-                  message: awsToken needs awsKeyId and awsSecretKey
+                  message: awsToken requires awsKeyId and awsSecretKey
                   rule: '!has(self.awsToken) || has(self.awsKeyId)'
                 - message: set exactly one of awsKeyId, awsRole and azureSasToken
                   rule: '(has(self.awsKeyId) ? 1 : 0) + (has(self.awsRole) ? 1 : 0) + (has(self.azureSasToken) ? 1 : 0) ==
@@ -389,10 +389,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .kmsKeyId
-                  message: kmsKeyId needs type AWS_SSE_KMS or GCS_SSE_KMS
+                  message: kmsKeyId requires type AWS_SSE_KMS or GCS_SSE_KMS
                   rule: (!has(self.kmsKeyId)) || (self.type in ['AWS_SSE_KMS', 'GCS_SSE_KMS'])
                 - fieldPath: .masterKey
-                  message: set masterKey exactly where type is AWS_CSE or AZURE_CSE
+                  message: masterKey is required for type AWS_CSE or AZURE_CSE, and otherwise forbidden
                   rule: (self.type in ['AWS_CSE', 'AZURE_CSE']) == has(self.masterKey)
               usePrivatelinkEndpoint:
                 type: boolean
@@ -410,9 +410,8 @@ spec:
                     description: Refreshes the directory table when the stage is created. Defaults to true.
                   autoRefresh:
                     type: boolean
-                    description: 'Refreshes the directory table on event notifications from the cloud provider. Cannot be
-                      changed in place. Some changes need the annotation freehold.dev/force-new: the object is dropped and
-                      created again.'
+                    description: 'Refreshes the directory table on event notifications from the cloud provider. Some changes
+                      need the annotation freehold.dev/force-new: the object is dropped and created again.'
                   notificationIntegration:
                     maxLength: 255
                     minLength: 1
@@ -420,23 +419,6 @@ spec:
                     type: string
                     description: 'Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive.
                       Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
-                  notificationIntegrationRef:
-                    description: 'Not supported: this release has no kind QueueNotificationIntegration; use notificationIntegration
-                      with a name. Reference to a QueueNotificationIntegration resource. Alternative to notificationIntegration.'
-                    properties:
-                      name:
-                        description: Name of the resource.
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                      namespace:
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                    required:
-                    - name
-                    type: object
                   awsSnsTopic:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
@@ -448,16 +430,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .enable
-                  message: 'autoRefresh, refreshOnCreate, notificationIntegration, notificationIntegrationRef, awsSnsTopic:
-                    set enable to true, or leave them out'
+                  message: enable must be true to set any of autoRefresh, refreshOnCreate, notificationIntegration, awsSnsTopic
                   rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate) && !has(self.notificationIntegration)
-                    && !has(self.notificationIntegrationRef) && !has(self.awsSnsTopic))
-                - message: set at most one of notificationIntegration and notificationIntegrationRef
-                  rule: '(has(self.notificationIntegration) ? 1 : 0) + (has(self.notificationIntegrationRef) ? 1 : 0) <= 1'
-                - rule: '!has(self.notificationIntegrationRef)'
-                  message: 'NotSupported: this release has no kind QueueNotificationIntegration; use notificationIntegration
-                    with a name'
-                  fieldPath: .notificationIntegrationRef
+                    && !has(self.awsSnsTopic))
               fileFormat:
                 description: File format of the staged files.
                 properties:
@@ -486,8 +461,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
-                          the object is dropped and created again.'
+                        description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object
+                          is dropped and created again.'
                         enum:
                         - CSV
                         - JSON
@@ -681,121 +656,121 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .compression
-                      message: compression is an option of CSV, JSON, AVRO, PARQUET and XML
+                      message: compression requires type CSV, JSON, AVRO, PARQUET or XML
                       rule: '!has(self.compression) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''PARQUET'', ''XML'']'
                     - fieldPath: .recordDelimiter
-                      message: recordDelimiter is an option of CSV
+                      message: recordDelimiter requires type CSV
                       rule: '!has(self.recordDelimiter) || self.type in [''CSV'']'
                     - fieldPath: .fieldDelimiter
-                      message: fieldDelimiter is an option of CSV
+                      message: fieldDelimiter requires type CSV
                       rule: '!has(self.fieldDelimiter) || self.type in [''CSV'']'
                     - fieldPath: .multiLine
-                      message: multiLine is an option of CSV and JSON
+                      message: multiLine requires type CSV or JSON
                       rule: '!has(self.multiLine) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .fileExtension
-                      message: fileExtension is an option of CSV and JSON
+                      message: fileExtension requires type CSV or JSON
                       rule: '!has(self.fileExtension) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .parseHeader
-                      message: parseHeader is an option of CSV
+                      message: parseHeader requires type CSV
                       rule: '!has(self.parseHeader) || self.type in [''CSV'']'
                     - fieldPath: .skipHeader
-                      message: skipHeader is an option of CSV
+                      message: skipHeader requires type CSV
                       rule: '!has(self.skipHeader) || self.type in [''CSV'']'
                     - fieldPath: .skipBlankLines
-                      message: skipBlankLines is an option of CSV
+                      message: skipBlankLines requires type CSV
                       rule: '!has(self.skipBlankLines) || self.type in [''CSV'']'
                     - fieldPath: .dateFormat
-                      message: dateFormat is an option of CSV and JSON
+                      message: dateFormat requires type CSV or JSON
                       rule: '!has(self.dateFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .timeFormat
-                      message: timeFormat is an option of CSV and JSON
+                      message: timeFormat requires type CSV or JSON
                       rule: '!has(self.timeFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .timestampFormat
-                      message: timestampFormat is an option of CSV and JSON
+                      message: timestampFormat requires type CSV or JSON
                       rule: '!has(self.timestampFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .binaryFormat
-                      message: binaryFormat is an option of CSV and JSON
+                      message: binaryFormat requires type CSV or JSON
                       rule: '!has(self.binaryFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .escape
-                      message: escape is an option of CSV
+                      message: escape requires type CSV
                       rule: '!has(self.escape) || self.type in [''CSV'']'
                     - fieldPath: .escapeUnenclosedField
-                      message: escapeUnenclosedField is an option of CSV
+                      message: escapeUnenclosedField requires type CSV
                       rule: '!has(self.escapeUnenclosedField) || self.type in [''CSV'']'
                     - fieldPath: .trimSpace
-                      message: trimSpace is an option of CSV, JSON, AVRO, ORC and PARQUET
+                      message: trimSpace requires type CSV, JSON, AVRO, ORC or PARQUET
                       rule: '!has(self.trimSpace) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
                     - fieldPath: .fieldOptionallyEnclosedBy
-                      message: fieldOptionallyEnclosedBy is an option of CSV
+                      message: fieldOptionallyEnclosedBy requires type CSV
                       rule: '!has(self.fieldOptionallyEnclosedBy) || self.type in [''CSV'']'
                     - fieldPath: .nullIf
-                      message: nullIf is an option of CSV, JSON, AVRO, ORC and PARQUET
+                      message: nullIf requires type CSV, JSON, AVRO, ORC or PARQUET
                       rule: '!has(self.nullIf) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
                     - fieldPath: .errorOnColumnCountMismatch
-                      message: errorOnColumnCountMismatch is an option of CSV
+                      message: errorOnColumnCountMismatch requires type CSV
                       rule: '!has(self.errorOnColumnCountMismatch) || self.type in [''CSV'']'
                     - fieldPath: .emptyFieldAsNull
-                      message: emptyFieldAsNull is an option of CSV
+                      message: emptyFieldAsNull requires type CSV
                       rule: '!has(self.emptyFieldAsNull) || self.type in [''CSV'']'
                     - fieldPath: .skipByteOrderMark
-                      message: skipByteOrderMark is an option of CSV, JSON and XML
+                      message: skipByteOrderMark requires type CSV, JSON or XML
                       rule: '!has(self.skipByteOrderMark) || self.type in [''CSV'', ''JSON'', ''XML'']'
                     - fieldPath: .encoding
-                      message: encoding is an option of CSV
+                      message: encoding requires type CSV
                       rule: '!has(self.encoding) || self.type in [''CSV'']'
                     - fieldPath: .enableOctal
-                      message: enableOctal is an option of JSON
+                      message: enableOctal requires type JSON
                       rule: '!has(self.enableOctal) || self.type in [''JSON'']'
                     - fieldPath: .allowDuplicate
-                      message: allowDuplicate is an option of JSON
+                      message: allowDuplicate requires type JSON
                       rule: '!has(self.allowDuplicate) || self.type in [''JSON'']'
                     - fieldPath: .stripOuterArray
-                      message: stripOuterArray is an option of JSON
+                      message: stripOuterArray requires type JSON
                       rule: '!has(self.stripOuterArray) || self.type in [''JSON'']'
                     - fieldPath: .stripNullValues
-                      message: stripNullValues is an option of JSON
+                      message: stripNullValues requires type JSON
                       rule: '!has(self.stripNullValues) || self.type in [''JSON'']'
                     - fieldPath: .ignoreUtf8Errors
-                      message: ignoreUtf8Errors is an option of JSON and XML
+                      message: ignoreUtf8Errors requires type JSON or XML
                       rule: '!has(self.ignoreUtf8Errors) || self.type in [''JSON'', ''XML'']'
                     - fieldPath: .snappyCompression
-                      message: snappyCompression is an option of PARQUET
+                      message: snappyCompression requires type PARQUET
                       rule: '!has(self.snappyCompression) || self.type in [''PARQUET'']'
                     - fieldPath: .binaryAsText
-                      message: binaryAsText is an option of PARQUET
+                      message: binaryAsText requires type PARQUET
                       rule: '!has(self.binaryAsText) || self.type in [''PARQUET'']'
                     - fieldPath: .useLogicalType
-                      message: useLogicalType is an option of PARQUET
+                      message: useLogicalType requires type PARQUET
                       rule: '!has(self.useLogicalType) || self.type in [''PARQUET'']'
                     - fieldPath: .useVectorizedScanner
-                      message: useVectorizedScanner is an option of PARQUET
+                      message: useVectorizedScanner requires type PARQUET
                       rule: '!has(self.useVectorizedScanner) || self.type in [''PARQUET'']'
                     - fieldPath: .preserveSpace
-                      message: preserveSpace is an option of XML
+                      message: preserveSpace requires type XML
                       rule: '!has(self.preserveSpace) || self.type in [''XML'']'
                     - fieldPath: .stripOuterElement
-                      message: stripOuterElement is an option of XML
+                      message: stripOuterElement requires type XML
                       rule: '!has(self.stripOuterElement) || self.type in [''XML'']'
                     - fieldPath: .disableSnowflakeData
-                      message: disableSnowflakeData is an option of XML
+                      message: disableSnowflakeData requires type XML
                       rule: '!has(self.disableSnowflakeData) || self.type in [''XML'']'
                     - fieldPath: .disableAutoConvert
-                      message: disableAutoConvert is an option of XML
+                      message: disableAutoConvert requires type XML
                       rule: '!has(self.disableAutoConvert) || self.type in [''XML'']'
                     - fieldPath: .compression
-                      message: compression of PARQUET is AUTO, LZO, SNAPPY or NONE; no other type takes LZO and SNAPPY, and
-                        AVRO no BZ2
+                      message: PARQUET supports only AUTO, LZO, SNAPPY and NONE; LZO and SNAPPY require PARQUET; AVRO does
+                        not support BZ2
                       rule: '!has(self.compression) || (self.type == ''PARQUET'' ? self.compression in [''AUTO'', ''LZO'',
                         ''SNAPPY'', ''NONE''] : !(self.compression in [''LZO'', ''SNAPPY'']) && !(self.type == ''AVRO'' &&
                         self.compression == ''BZ2''))'
                     - fieldPath: .snappyCompression
-                      message: set at most one of compression and snappyCompression
+                      message: at most one of compression and snappyCompression may be set
                       rule: '!(has(self.compression) && has(self.snappyCompression))'
                     - fieldPath: .skipHeader
-                      message: 'a header is either skipped or parsed: set skipHeader to 0, or parseHeader to false'
+                      message: skipHeader must be 0 when parseHeader is true
                       rule: '!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader'
                     - fieldPath: .ignoreUtf8Errors
-                      message: 'ignoreUtf8Errors and replaceInvalidCharacters mean the same: set one of them'
+                      message: ignoreUtf8Errors and replaceInvalidCharacters are equivalent; set only one of them
                       rule: '!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters)
                         || !self.replaceInvalidCharacters'
                 type: object
@@ -819,41 +794,41 @@ spec:
                 ? 1 : 0) <= 1'
               message: set at most one of storageIntegration, storageIntegrationRef and credentials
             - rule: '!(has(self.storageIntegration) || has(self.storageIntegrationRef)) || !has(self.usePrivatelinkEndpoint)'
-              message: 'a storage integration says itself whether the way is private: leave usePrivatelinkEndpoint out'
+              message: usePrivatelinkEndpoint cannot be set with a storage integration; set it on the integration
               fieldPath: .usePrivatelinkEndpoint
             - rule: self.url.startsWith('s3compat://') == has(self.endpoint)
-              message: set endpoint exactly where url begins with s3compat://
+              message: endpoint is required for an s3compat:// url, and otherwise forbidden
               fieldPath: .endpoint
             - rule: '!self.url.startsWith(''s3compat://'') || (!(has(self.storageIntegration) || has(self.storageIntegrationRef))
                 && !has(self.encryption))'
-              message: a stage at s3compat:// takes neither a storage integration nor encryption
+              message: an s3compat:// url does not support a storage integration or encryption
               fieldPath: .url
             - rule: (!has(self.awsAccessPointArn)) || (self.url.startsWith('s3') && !self.url.startsWith('s3compat://'))
-              message: awsAccessPointArn needs a url at Amazon S3
+              message: awsAccessPointArn requires an Amazon S3 url
               fieldPath: .awsAccessPointArn
             - rule: '!self.url.startsWith(''gcs://'') || !has(self.credentials)'
-              message: 'a stage at gcs:// takes no credentials: use a storage integration'
+              message: a gcs:// url does not support credentials; use a storage integration
               fieldPath: .credentials
             - rule: '!has(self.credentials) || (has(self.credentials.azureSasToken) == self.url.startsWith(''azure'') && (!self.url.startsWith(''s3compat://'')
                 || (has(self.credentials.awsKeyId) && !has(self.credentials.awsToken))))'
-              message: 'credentials are of another cloud than url: azureSasToken at Azure, the others at Amazon S3, and awsKeyId
-                with awsSecretKey alone at s3compat://'
+              message: 'credentials must match the url: azureSasToken for Azure, aws* fields for Amazon S3, and only awsKeyId
+                and awsSecretKey for s3compat://'
               fieldPath: .credentials
             - rule: '!has(self.encryption) || self.encryption.type == ''NONE'' || (self.encryption.type.startsWith(''AWS_'')
                 && self.url.startsWith(''s3'')) || (self.encryption.type.startsWith(''GCS_'') && self.url.startsWith(''gcs''))
                 || (self.encryption.type.startsWith(''AZURE_'') && self.url.startsWith(''azure''))'
-              message: encryption is of another cloud than url
+              message: encryption.type must match the cloud provider of the url
               fieldPath: .encryption
             - rule: '!has(self.directory) || !has(self.directory.awsSnsTopic) || (self.url.startsWith(''s3'') && !self.url.startsWith(''s3compat://''))'
-              message: awsSnsTopic needs a url at Amazon S3
+              message: awsSnsTopic requires an Amazon S3 url
               fieldPath: .directory
-            - rule: '!has(self.directory) || !(has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef))
-                || self.url.startsWith(''gcs'') || self.url.startsWith(''azure'')'
-              message: a notification integration needs a url at Google Cloud or Azure; at Amazon S3 use awsSnsTopic
+            - rule: '!has(self.directory) || !has(self.directory.notificationIntegration) || self.url.startsWith(''gcs'')
+                || self.url.startsWith(''azure'')'
+              message: notificationIntegration requires a Google Cloud or Azure url; for Amazon S3, use awsSnsTopic
               fieldPath: .directory
             - rule: '!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || self.url.startsWith(''s3'')
-                || has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)'
-              message: autoRefresh at Google Cloud or Azure needs notificationIntegration, which tells of changes
+                || has(self.directory.notificationIntegration)'
+              message: autoRefresh on Google Cloud or Azure requires notificationIntegration
               fieldPath: .directory
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

@@ -221,8 +221,8 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               type:
-                description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object is dropped
+                  and created again.'
                 enum:
                 - CSV
                 - JSON
@@ -425,121 +425,121 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: set exactly one of schemaRef and schemaName
             - rule: '!has(self.compression) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''PARQUET'', ''XML'']'
-              message: compression is an option of CSV, JSON, AVRO, PARQUET and XML
+              message: compression requires type CSV, JSON, AVRO, PARQUET or XML
               fieldPath: .compression
             - rule: '!has(self.recordDelimiter) || self.type in [''CSV'']'
-              message: recordDelimiter is an option of CSV
+              message: recordDelimiter requires type CSV
               fieldPath: .recordDelimiter
             - rule: '!has(self.fieldDelimiter) || self.type in [''CSV'']'
-              message: fieldDelimiter is an option of CSV
+              message: fieldDelimiter requires type CSV
               fieldPath: .fieldDelimiter
             - rule: '!has(self.multiLine) || self.type in [''CSV'', ''JSON'']'
-              message: multiLine is an option of CSV and JSON
+              message: multiLine requires type CSV or JSON
               fieldPath: .multiLine
             - rule: '!has(self.fileExtension) || self.type in [''CSV'', ''JSON'']'
-              message: fileExtension is an option of CSV and JSON
+              message: fileExtension requires type CSV or JSON
               fieldPath: .fileExtension
             - rule: '!has(self.parseHeader) || self.type in [''CSV'']'
-              message: parseHeader is an option of CSV
+              message: parseHeader requires type CSV
               fieldPath: .parseHeader
             - rule: '!has(self.skipHeader) || self.type in [''CSV'']'
-              message: skipHeader is an option of CSV
+              message: skipHeader requires type CSV
               fieldPath: .skipHeader
             - rule: '!has(self.skipBlankLines) || self.type in [''CSV'']'
-              message: skipBlankLines is an option of CSV
+              message: skipBlankLines requires type CSV
               fieldPath: .skipBlankLines
             - rule: '!has(self.dateFormat) || self.type in [''CSV'', ''JSON'']'
-              message: dateFormat is an option of CSV and JSON
+              message: dateFormat requires type CSV or JSON
               fieldPath: .dateFormat
             - rule: '!has(self.timeFormat) || self.type in [''CSV'', ''JSON'']'
-              message: timeFormat is an option of CSV and JSON
+              message: timeFormat requires type CSV or JSON
               fieldPath: .timeFormat
             - rule: '!has(self.timestampFormat) || self.type in [''CSV'', ''JSON'']'
-              message: timestampFormat is an option of CSV and JSON
+              message: timestampFormat requires type CSV or JSON
               fieldPath: .timestampFormat
             - rule: '!has(self.binaryFormat) || self.type in [''CSV'', ''JSON'']'
-              message: binaryFormat is an option of CSV and JSON
+              message: binaryFormat requires type CSV or JSON
               fieldPath: .binaryFormat
             - rule: '!has(self.escape) || self.type in [''CSV'']'
-              message: escape is an option of CSV
+              message: escape requires type CSV
               fieldPath: .escape
             - rule: '!has(self.escapeUnenclosedField) || self.type in [''CSV'']'
-              message: escapeUnenclosedField is an option of CSV
+              message: escapeUnenclosedField requires type CSV
               fieldPath: .escapeUnenclosedField
             - rule: '!has(self.trimSpace) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
-              message: trimSpace is an option of CSV, JSON, AVRO, ORC and PARQUET
+              message: trimSpace requires type CSV, JSON, AVRO, ORC or PARQUET
               fieldPath: .trimSpace
             - rule: '!has(self.fieldOptionallyEnclosedBy) || self.type in [''CSV'']'
-              message: fieldOptionallyEnclosedBy is an option of CSV
+              message: fieldOptionallyEnclosedBy requires type CSV
               fieldPath: .fieldOptionallyEnclosedBy
             - rule: '!has(self.nullIf) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
-              message: nullIf is an option of CSV, JSON, AVRO, ORC and PARQUET
+              message: nullIf requires type CSV, JSON, AVRO, ORC or PARQUET
               fieldPath: .nullIf
             - rule: '!has(self.errorOnColumnCountMismatch) || self.type in [''CSV'']'
-              message: errorOnColumnCountMismatch is an option of CSV
+              message: errorOnColumnCountMismatch requires type CSV
               fieldPath: .errorOnColumnCountMismatch
             - rule: '!has(self.emptyFieldAsNull) || self.type in [''CSV'']'
-              message: emptyFieldAsNull is an option of CSV
+              message: emptyFieldAsNull requires type CSV
               fieldPath: .emptyFieldAsNull
             - rule: '!has(self.skipByteOrderMark) || self.type in [''CSV'', ''JSON'', ''XML'']'
-              message: skipByteOrderMark is an option of CSV, JSON and XML
+              message: skipByteOrderMark requires type CSV, JSON or XML
               fieldPath: .skipByteOrderMark
             - rule: '!has(self.encoding) || self.type in [''CSV'']'
-              message: encoding is an option of CSV
+              message: encoding requires type CSV
               fieldPath: .encoding
             - rule: '!has(self.enableOctal) || self.type in [''JSON'']'
-              message: enableOctal is an option of JSON
+              message: enableOctal requires type JSON
               fieldPath: .enableOctal
             - rule: '!has(self.allowDuplicate) || self.type in [''JSON'']'
-              message: allowDuplicate is an option of JSON
+              message: allowDuplicate requires type JSON
               fieldPath: .allowDuplicate
             - rule: '!has(self.stripOuterArray) || self.type in [''JSON'']'
-              message: stripOuterArray is an option of JSON
+              message: stripOuterArray requires type JSON
               fieldPath: .stripOuterArray
             - rule: '!has(self.stripNullValues) || self.type in [''JSON'']'
-              message: stripNullValues is an option of JSON
+              message: stripNullValues requires type JSON
               fieldPath: .stripNullValues
             - rule: '!has(self.ignoreUtf8Errors) || self.type in [''JSON'', ''XML'']'
-              message: ignoreUtf8Errors is an option of JSON and XML
+              message: ignoreUtf8Errors requires type JSON or XML
               fieldPath: .ignoreUtf8Errors
             - rule: '!has(self.snappyCompression) || self.type in [''PARQUET'']'
-              message: snappyCompression is an option of PARQUET
+              message: snappyCompression requires type PARQUET
               fieldPath: .snappyCompression
             - rule: '!has(self.binaryAsText) || self.type in [''PARQUET'']'
-              message: binaryAsText is an option of PARQUET
+              message: binaryAsText requires type PARQUET
               fieldPath: .binaryAsText
             - rule: '!has(self.useLogicalType) || self.type in [''PARQUET'']'
-              message: useLogicalType is an option of PARQUET
+              message: useLogicalType requires type PARQUET
               fieldPath: .useLogicalType
             - rule: '!has(self.useVectorizedScanner) || self.type in [''PARQUET'']'
-              message: useVectorizedScanner is an option of PARQUET
+              message: useVectorizedScanner requires type PARQUET
               fieldPath: .useVectorizedScanner
             - rule: '!has(self.preserveSpace) || self.type in [''XML'']'
-              message: preserveSpace is an option of XML
+              message: preserveSpace requires type XML
               fieldPath: .preserveSpace
             - rule: '!has(self.stripOuterElement) || self.type in [''XML'']'
-              message: stripOuterElement is an option of XML
+              message: stripOuterElement requires type XML
               fieldPath: .stripOuterElement
             - rule: '!has(self.disableSnowflakeData) || self.type in [''XML'']'
-              message: disableSnowflakeData is an option of XML
+              message: disableSnowflakeData requires type XML
               fieldPath: .disableSnowflakeData
             - rule: '!has(self.disableAutoConvert) || self.type in [''XML'']'
-              message: disableAutoConvert is an option of XML
+              message: disableAutoConvert requires type XML
               fieldPath: .disableAutoConvert
             - rule: '!has(self.compression) || (self.type == ''PARQUET'' ? self.compression in [''AUTO'', ''LZO'', ''SNAPPY'',
                 ''NONE''] : !(self.compression in [''LZO'', ''SNAPPY'']) && !(self.type == ''AVRO'' && self.compression ==
                 ''BZ2''))'
-              message: compression of PARQUET is AUTO, LZO, SNAPPY or NONE; no other type takes LZO and SNAPPY, and AVRO no
+              message: PARQUET supports only AUTO, LZO, SNAPPY and NONE; LZO and SNAPPY require PARQUET; AVRO does not support
                 BZ2
               fieldPath: .compression
             - rule: '!(has(self.compression) && has(self.snappyCompression))'
-              message: set at most one of compression and snappyCompression
+              message: at most one of compression and snappyCompression may be set
               fieldPath: .snappyCompression
             - rule: '!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader'
-              message: 'a header is either skipped or parsed: set skipHeader to 0, or parseHeader to false'
+              message: skipHeader must be 0 when parseHeader is true
               fieldPath: .skipHeader
             - rule: '!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters) || !self.replaceInvalidCharacters'
-              message: 'ignoreUtf8Errors and replaceInvalidCharacters mean the same: set one of them'
+              message: ignoreUtf8Errors and replaceInvalidCharacters are equivalent; set only one of them
               fieldPath: .ignoreUtf8Errors
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

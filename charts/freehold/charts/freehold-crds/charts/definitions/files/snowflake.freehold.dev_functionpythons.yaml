@@ -374,26 +374,6 @@ spec:
                 maxItems: 100
                 type: array
                 description: External access integrations that allow the function to reach hosts outside Snowflake.
-              externalAccessIntegrationRefs:
-                items:
-                  description: Reference to another Freehold resource.
-                  properties:
-                    name:
-                      description: Name of the resource.
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                    namespace:
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                  required:
-                  - name
-                  type: object
-                type: array
-                description: 'Not supported: this release has no kind ExternalAccessIntegration; use externalAccessIntegrations
-                  with names. References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations.'
               secrets:
                 items:
                   description: A Snowflake secret that the handler code can read.
@@ -432,9 +412,9 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: set exactly one of schemaRef and schemaName
             - rule: has(self.body) || (has(self.imports) && size(self.imports) > 0)
-              message: set body, or imports with the file that holds the handler
+              message: body is required unless imports contains the handler's file
             - rule: '!has(self.isAggregate) || !self.isAggregate || !has(self.volatility) || self.volatility == ''VOLATILE'''
-              message: 'an aggregate function can''t be IMMUTABLE: leave volatility out'
+              message: an aggregate function cannot be IMMUTABLE; remove volatility
               fieldPath: .volatility
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -456,10 +436,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.externalAccessIntegrationRefs)'
-              message: 'NotSupported: this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with
-                names'
-              fieldPath: .externalAccessIntegrationRefs
           status:
             description: Most recently observed state of the object.
             properties:

@@ -266,8 +266,8 @@ spec:
                 - RETURNS NULL ON NULL INPUT
                 - STRICT
                 type: string
-                description: 'Not supported: a SQL function is always called, also when an argument is NULL: leave the field
-                  out. Behavior if an argument is NULL.'
+                description: 'Not supported: SQL functions are always called, even with NULL arguments; remove the field.
+                  Behavior if an argument is NULL.'
               volatility:
                 enum:
                 - VOLATILE
@@ -341,7 +341,7 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: set exactly one of schemaRef and schemaName
             - rule: '!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == ''IMMUTABLE'''
-              message: 'the results of a VOLATILE function can''t be remembered: set volatility to IMMUTABLE or leave it out'
+              message: a VOLATILE function cannot be memoizable; set volatility to IMMUTABLE or remove it
               fieldPath: .memoizable
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -364,7 +364,7 @@ spec:
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
             - rule: '!has(self.nullInputBehavior)'
-              message: 'NotSupported: a SQL function is always called, also when an argument is NULL: leave the field out'
+              message: 'NotSupported: SQL functions are always called, even with NULL arguments; remove the field'
               fieldPath: .nullInputBehavior
           status:
             description: Most recently observed state of the object.

@@ -221,8 +221,8 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               encryption:
-                description: 'Encryption of the files. Cannot be changed in place, and recreating the stage loses its files.
-                  Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Encryption of the files. Recreating the stage to change it loses its files. Some changes need
+                  the annotation freehold.dev/force-new: the object is dropped and created again.'
                 properties:
                   type:
                     description: 'Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE
@@ -248,14 +248,14 @@ spec:
                       and may now reject it.
                   autoRefresh:
                     type: boolean
-                    description: 'Refreshes the directory table when files change. Cannot be changed in place. Some changes
-                      need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                    description: 'Refreshes the directory table when files change. Some changes need the annotation freehold.dev/force-new:
+                      the object is dropped and created again.'
                 required:
                 - enable
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .enable
-                  message: 'autoRefresh, refreshOnCreate: set enable to true, or leave them out'
+                  message: enable must be true to set any of autoRefresh, refreshOnCreate
                   rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate))
               fileFormat:
                 description: File format of the staged files.
@@ -285,8 +285,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
-                          the object is dropped and created again.'
+                        description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object
+                          is dropped and created again.'
                         enum:
                         - CSV
                         - JSON
@@ -480,121 +480,121 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .compression
-                      message: compression is an option of CSV, JSON, AVRO, PARQUET and XML
+                      message: compression requires type CSV, JSON, AVRO, PARQUET or XML
                       rule: '!has(self.compression) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''PARQUET'', ''XML'']'
                     - fieldPath: .recordDelimiter
-                      message: recordDelimiter is an option of CSV
+                      message: recordDelimiter requires type CSV
                       rule: '!has(self.recordDelimiter) || self.type in [''CSV'']'
                     - fieldPath: .fieldDelimiter
-                      message: fieldDelimiter is an option of CSV
+                      message: fieldDelimiter requires type CSV
                       rule: '!has(self.fieldDelimiter) || self.type in [''CSV'']'
                     - fieldPath: .multiLine
-                      message: multiLine is an option of CSV and JSON
+                      message: multiLine requires type CSV or JSON
                       rule: '!has(self.multiLine) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .fileExtension
-                      message: fileExtension is an option of CSV and JSON
+                      message: fileExtension requires type CSV or JSON
                       rule: '!has(self.fileExtension) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .parseHeader
-                      message: parseHeader is an option of CSV
+                      message: parseHeader requires type CSV
                       rule: '!has(self.parseHeader) || self.type in [''CSV'']'
                     - fieldPath: .skipHeader
-                      message: skipHeader is an option of CSV
+                      message: skipHeader requires type CSV
                       rule: '!has(self.skipHeader) || self.type in [''CSV'']'
                     - fieldPath: .skipBlankLines
-                      message: skipBlankLines is an option of CSV
+                      message: skipBlankLines requires type CSV
                       rule: '!has(self.skipBlankLines) || self.type in [''CSV'']'
                     - fieldPath: .dateFormat
-                      message: dateFormat is an option of CSV and JSON
+                      message: dateFormat requires type CSV or JSON
                       rule: '!has(self.dateFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .timeFormat
-                      message: timeFormat is an option of CSV and JSON
+                      message: timeFormat requires type CSV or JSON
                       rule: '!has(self.timeFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .timestampFormat
-                      message: timestampFormat is an option of CSV and JSON
+                      message: timestampFormat requires type CSV or JSON
                       rule: '!has(self.timestampFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .binaryFormat
-                      message: binaryFormat is an option of CSV and JSON
+                      message: binaryFormat requires type CSV or JSON
                       rule: '!has(self.binaryFormat) || self.type in [''CSV'', ''JSON'']'
                     - fieldPath: .escape
-                      message: escape is an option of CSV
+                      message: escape requires type CSV
                       rule: '!has(self.escape) || self.type in [''CSV'']'
                     - fieldPath: .escapeUnenclosedField
-                      message: escapeUnenclosedField is an option of CSV
+                      message: escapeUnenclosedField requires type CSV
                       rule: '!has(self.escapeUnenclosedField) || self.type in [''CSV'']'
                     - fieldPath: .trimSpace
-                      message: trimSpace is an option of CSV, JSON, AVRO, ORC and PARQUET
+                      message: trimSpace requires type CSV, JSON, AVRO, ORC or PARQUET
                       rule: '!has(self.trimSpace) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
                     - fieldPath: .fieldOptionallyEnclosedBy
-                      message: fieldOptionallyEnclosedBy is an option of CSV
+                      message: fieldOptionallyEnclosedBy requires type CSV
                       rule: '!has(self.fieldOptionallyEnclosedBy) || self.type in [''CSV'']'
                     - fieldPath: .nullIf
-                      message: nullIf is an option of CSV, JSON, AVRO, ORC and PARQUET
+                      message: nullIf requires type CSV, JSON, AVRO, ORC or PARQUET
                       rule: '!has(self.nullIf) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'
                     - fieldPath: .errorOnColumnCountMismatch
-                      message: errorOnColumnCountMismatch is an option of CSV
+                      message: errorOnColumnCountMismatch requires type CSV
                       rule: '!has(self.errorOnColumnCountMismatch) || self.type in [''CSV'']'
                     - fieldPath: .emptyFieldAsNull
-                      message: emptyFieldAsNull is an option of CSV
+                      message: emptyFieldAsNull requires type CSV
                       rule: '!has(self.emptyFieldAsNull) || self.type in [''CSV'']'
                     - fieldPath: .skipByteOrderMark
-                      message: skipByteOrderMark is an option of CSV, JSON and XML
+                      message: skipByteOrderMark requires type CSV, JSON or XML
                       rule: '!has(self.skipByteOrderMark) || self.type in [''CSV'', ''JSON'', ''XML'']'
                     - fieldPath: .encoding
-                      message: encoding is an option of CSV
+                      message: encoding requires type CSV
                       rule: '!has(self.encoding) || self.type in [''CSV'']'
                     - fieldPath: .enableOctal
-                      message: enableOctal is an option of JSON
+                      message: enableOctal requires type JSON
                       rule: '!has(self.enableOctal) || self.type in [''JSON'']'
                     - fieldPath: .allowDuplicate
-                      message: allowDuplicate is an option of JSON
+                      message: allowDuplicate requires type JSON
                       rule: '!has(self.allowDuplicate) || self.type in [''JSON'']'
                     - fieldPath: .stripOuterArray
-                      message: stripOuterArray is an option of JSON
+                      message: stripOuterArray requires type JSON
                       rule: '!has(self.stripOuterArray) || self.type in [''JSON'']'
                     - fieldPath: .stripNullValues
-                      message: stripNullValues is an option of JSON
+                      message: stripNullValues requires type JSON
                       rule: '!has(self.stripNullValues) || self.type in [''JSON'']'
                     - fieldPath: .ignoreUtf8Errors
-                      message: ignoreUtf8Errors is an option of JSON and XML
+                      message: ignoreUtf8Errors requires type JSON or XML
                       rule: '!has(self.ignoreUtf8Errors) || self.type in [''JSON'', ''XML'']'
                     - fieldPath: .snappyCompression
-                      message: snappyCompression is an option of PARQUET
+                      message: snappyCompression requires type PARQUET
                       rule: '!has(self.snappyCompression) || self.type in [''PARQUET'']'
                     - fieldPath: .binaryAsText
-                      message: binaryAsText is an option of PARQUET
+                      message: binaryAsText requires type PARQUET
                       rule: '!has(self.binaryAsText) || self.type in [''PARQUET'']'
                     - fieldPath: .useLogicalType
-                      message: useLogicalType is an option of PARQUET
+                      message: useLogicalType requires type PARQUET
                       rule: '!has(self.useLogicalType) || self.type in [''PARQUET'']'
                     - fieldPath: .useVectorizedScanner
-                      message: useVectorizedScanner is an option of PARQUET
+                      message: useVectorizedScanner requires type PARQUET
                       rule: '!has(self.useVectorizedScanner) || self.type in [''PARQUET'']'
                     - fieldPath: .preserveSpace
-                      message: preserveSpace is an option of XML
+                      message: preserveSpace requires type XML
                       rule: '!has(self.preserveSpace) || self.type in [''XML'']'
                     - fieldPath: .stripOuterElement
-                      message: stripOuterElement is an option of XML
+                      message: stripOuterElement requires type XML
                       rule: '!has(self.stripOuterElement) || self.type in [''XML'']'
                     - fieldPath: .disableSnowflakeData
-                      message: disableSnowflakeData is an option of XML
+                      message: disableSnowflakeData requires type XML
                       rule: '!has(self.disableSnowflakeData) || self.type in [''XML'']'
                     - fieldPath: .disableAutoConvert
-                      message: disableAutoConvert is an option of XML
+                      message: disableAutoConvert requires type XML
                       rule: '!has(self.disableAutoConvert) || self.type in [''XML'']'
                     - fieldPath: .compression
-                      message: compression of PARQUET is AUTO, LZO, SNAPPY or NONE; no other type takes LZO and SNAPPY, and
-                        AVRO no BZ2
+                      message: PARQUET supports only AUTO, LZO, SNAPPY and NONE; LZO and SNAPPY require PARQUET; AVRO does
+                        not support BZ2
                       rule: '!has(self.compression) || (self.type == ''PARQUET'' ? self.compression in [''AUTO'', ''LZO'',
                         ''SNAPPY'', ''NONE''] : !(self.compression in [''LZO'', ''SNAPPY'']) && !(self.type == ''AVRO'' &&
                         self.compression == ''BZ2''))'
                     - fieldPath: .snappyCompression
-                      message: set at most one of compression and snappyCompression
+                      message: at most one of compression and snappyCompression may be set
                       rule: '!(has(self.compression) && has(self.snappyCompression))'
                     - fieldPath: .skipHeader
-                      message: 'a header is either skipped or parsed: set skipHeader to 0, or parseHeader to false'
+                      message: skipHeader must be 0 when parseHeader is true
                       rule: '!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader'
                     - fieldPath: .ignoreUtf8Errors
-                      message: 'ignoreUtf8Errors and replaceInvalidCharacters mean the same: set one of them'
+                      message: ignoreUtf8Errors and replaceInvalidCharacters are equivalent; set only one of them
                       rule: '!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters)
                         || !self.replaceInvalidCharacters'
                 type: object

@@ -269,12 +269,6 @@ spec:
                 type: boolean
                 description: 'Allows row access policies and other masking policies to reference columns that this policy
                   masks. A change needs the annotation freehold.dev/force-new: the object is dropped and created again.'
-              tags:
-                type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the policy, as a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             - signature
@@ -305,9 +299,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -251,10 +251,6 @@ spec:
                 type: array
                 description: Columns passed to the policy. The first must be the masked column. Defaults to the masked column
                   only.
-              force:
-                type: boolean
-                description: 'Not supported: a policy of Freehold''s own is replaced anyway, and anybody else''s never: leave
-                  it out. Replaces an existing policy.'
             required:
             - columnName
             type: object
@@ -264,10 +260,10 @@ spec:
             - rule: '(has(self.tableName) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) + (has(self.viewRef) ? 1 : 0) == 1'
               message: set exactly one of tableName, tableRef and viewRef
             - rule: '!has(self.viewRef) || self.objectType == ''VIEW'''
-              message: 'viewRef points at a View: set objectType to VIEW'
+              message: viewRef requires objectType VIEW
               fieldPath: .objectType
             - rule: '!has(self.tableRef) || self.objectType == ''TABLE'''
-              message: 'tableRef points at a Table: set objectType to TABLE, or use tableName'
+              message: tableRef requires objectType TABLE; for other types, use tableName
               fieldPath: .objectType
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -289,10 +285,6 @@ spec:
               message: 'viewRef can''t be added or removed: it is part of what the object is; make another resource, and delete
                 this one when it isn''t needed'
               fieldPath: .viewRef
-            - rule: '!has(self.force)'
-              message: 'NotSupported: a policy of Freehold''s own is replaced anyway, and anybody else''s never: leave it
-                out'
-              fieldPath: .force
           status:
             description: Most recently observed state of the object.
             properties:

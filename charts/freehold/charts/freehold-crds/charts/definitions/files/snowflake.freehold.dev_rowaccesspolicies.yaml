@@ -254,12 +254,6 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the policy.
-              tags:
-                type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the policy, as a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             - signature
@@ -290,9 +284,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -250,7 +250,7 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: set exactly one of schemaRef and schemaName
             - rule: '!has(self.increment) || self.increment != 0'
-              message: increment can't be 0
+              message: increment must not be 0
               fieldPath: .increment
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

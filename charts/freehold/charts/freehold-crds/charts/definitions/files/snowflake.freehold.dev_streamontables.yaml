@@ -310,16 +310,6 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the stream.
-              copyGrants:
-                type: boolean
-                description: 'Not supported: a stream is never replaced, so that its grants stay: leave it out. Keeps grants
-                  when the stream is replaced.'
-              tags:
-                type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the stream, as a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -331,9 +321,9 @@ spec:
             - rule: '(has(self.tableRef) ? 1 : 0) + (has(self.tableName) ? 1 : 0) == 1'
               message: set exactly one of tableRef and tableName
             - rule: (!has(self.sourceDatabaseName) && !has(self.sourceSchemaName)) || (has(self.tableName))
-              message: 'tableRef says where the table lies: leave sourceDatabaseName and sourceSchemaName out'
+              message: sourceDatabaseName and sourceSchemaName cannot be set with tableRef
             - rule: (!has(self.sourceDatabaseName)) || (has(self.sourceSchemaName))
-              message: 'name the table''s schema, too: set sourceSchemaName'
+              message: sourceDatabaseName requires sourceSchemaName
               fieldPath: .sourceDatabaseName
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -355,12 +345,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.copyGrants)'
-              message: 'NotSupported: a stream is never replaced, so that its grants stay: leave it out'
-              fieldPath: .copyGrants
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

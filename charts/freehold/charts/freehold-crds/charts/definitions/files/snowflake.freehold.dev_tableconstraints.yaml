@@ -316,10 +316,10 @@ spec:
             - rule: '(has(self.tableName) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'
               message: set exactly one of tableName and tableRef
             - rule: has(self.foreignKeyProperties) == (self.type == 'FOREIGN KEY')
-              message: foreignKeyProperties goes with type FOREIGN KEY
+              message: foreignKeyProperties is required for type FOREIGN KEY, and otherwise forbidden
               fieldPath: .foreignKeyProperties
             - rule: '!has(self.foreignKeyProperties) || size(self.foreignKeyProperties.referencesColumns) == size(self.columns)'
-              message: a foreign key has as many columns as the key that it refers to
+              message: referencesColumns and columns must have the same length
               fieldPath: .foreignKeyProperties
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

@@ -291,7 +291,7 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .increment
-                        message: increment can't be 0
+                        message: increment must not be 0
                         rule: '!has(self.increment) || self.increment != 0'
                     expression:
                       maxLength: 65536
@@ -360,12 +360,6 @@ spec:
                       required:
                       - policy
                       type: object
-                    tags:
-                      type: object
-                      description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner.
-                        Tags on the column, as a map from tag name to value.'
-                      additionalProperties:
-                        type: string
                     previousName:
                       maxLength: 255
                       minLength: 1
@@ -382,11 +376,8 @@ spec:
                     rule: '(has(self.default) ? 1 : 0) + (has(self.sequence) ? 1 : 0) + (has(self.sequenceRef) ? 1 : 0) +
                       (has(self.identity) ? 1 : 0) + (has(self.expression) ? 1 : 0) <= 1'
                   - fieldPath: .nullable
-                    message: 'a virtual column takes NULL: leave nullable out'
+                    message: nullable cannot be false when expression is set
                     rule: '!has(self.expression) || !has(self.nullable) || self.nullable'
-                  - rule: '!has(self.tags)'
-                    message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-                    fieldPath: .tags
                 maxItems: 2000
                 minItems: 1
                 type: array
@@ -473,16 +464,16 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .check
-                    message: check goes with type Check
+                    message: check is required for type Check, and otherwise forbidden
                     rule: has(self.check) == (self.type == 'Check')
                   - fieldPath: .columns
-                    message: keys need columns, type Check has none
+                    message: columns is forbidden for type Check, and otherwise required
                     rule: has(self.columns) == (self.type != 'Check')
                   - fieldPath: .foreignKey
-                    message: foreignKey goes with type ForeignKey
+                    message: foreignKey is required for type ForeignKey, and otherwise forbidden
                     rule: has(self.foreignKey) == (self.type == 'ForeignKey')
                   - fieldPath: .foreignKey
-                    message: a foreign key has as many columns as the key that it refers to
+                    message: foreignKey.columns and columns must have the same length
                     rule: '!has(self.foreignKey) || !has(self.columns) || size(self.foreignKey.columns) == size(self.columns)'
                 maxItems: 100
                 minItems: 1
@@ -630,20 +621,10 @@ spec:
                 type: array
                 description: Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as
                   EQUALITY(ID). An empty list optimizes the whole table.
-              copyGrants:
-                type: boolean
-                description: 'Not supported: a table is never replaced, so that its grants stay: leave it out. Keeps grants
-                  when the table is replaced.'
               comment:
                 maxLength: 1000000
                 type: string
                 description: Comment on the table.
-              tags:
-                type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the table, as a map from tag name to value.'
-                additionalProperties:
-                  type: string
               droppedColumns:
                 items:
                   maxLength: 255
@@ -669,7 +650,7 @@ spec:
               message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
               fieldPath: .dataRetentionTimeInDays
             - rule: '!has(self.constraints) || self.constraints.filter(c, c.type == ''PrimaryKey'').size() <= 1'
-              message: a table has at most one primary key
+              message: a table can have at most one primary key
               fieldPath: .constraints
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -691,12 +672,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.copyGrants)'
-              message: 'NotSupported: a table is never replaced, so that its grants stay: leave it out'
-              fieldPath: .copyGrants
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -293,10 +293,10 @@ spec:
             - rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
               message: set at most one of objectName and objectRef
             - rule: self.objectType == 'ACCOUNT' || has(self.objectName) || has(self.objectRef)
-              message: set objectName or objectRef
+              message: objectName or objectRef is required unless objectType is ACCOUNT
               fieldPath: .objectName
             - rule: self.objectType == 'ICEBERG TABLE' || (self.objectType == 'COLUMN') == has(self.columnName)
-              message: columnName goes with objectType COLUMN, which needs it, or ICEBERG TABLE
+              message: columnName is required for objectType COLUMN, optional for ICEBERG TABLE, and otherwise forbidden
               fieldPath: .columnName
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

@@ -292,10 +292,10 @@ spec:
             - rule: '(has(self.maskingPolicies) ? 1 : 0) + (has(self.maskingPolicyRefs) ? 1 : 0) <= 1'
               message: set at most one of maskingPolicies and maskingPolicyRefs
             - rule: '!has(self.allowedValues) || !has(self.noAllowedValues) || !self.noAllowedValues'
-              message: 'a tag that can have no value has no allowedValues: remove one of the two'
+              message: allowedValues cannot be set when noAllowedValues is true
               fieldPath: .noAllowedValues
             - rule: '!has(self.onConflict) || (has(self.propagate) && self.propagate != ''NONE'')'
-              message: 'onConflict says what to do where propagated values meet: set propagate'
+              message: onConflict requires a propagate value other than NONE
               fieldPath: .onConflict
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

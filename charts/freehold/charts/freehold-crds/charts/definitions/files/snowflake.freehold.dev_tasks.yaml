@@ -572,26 +572,26 @@ spec:
               message: sessionParameters holds what is no parameter that can be set here; names are in upper case
               fieldPath: .sessionParameters
             - rule: (!has(self.schedule)) || (!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef))
-              message: 'only a root has a schedule: leave it out, or after and finalize'
+              message: schedule cannot be set with after, finalizeName or finalizeRef
               fieldPath: .schedule
             - rule: (!has(self.after)) || (!has(self.finalizeName) && !has(self.finalizeRef))
-              message: a finalizer runs after no other task
+              message: after cannot be set with finalizeName or finalizeRef
               fieldPath: .after
             - rule: (!has(self.config) && !has(self.allowOverlappingExecution) && !has(self.overlapPolicy) && !has(self.taskAutoRetryAttempts))
                 || (!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef))
-              message: 'config, allowOverlappingExecution, overlapPolicy, taskAutoRetryAttempts: of the root of a graph only'
+              message: only a root task can set config, allowOverlappingExecution, overlapPolicy, taskAutoRetryAttempts
             - rule: (!has(self.serverlessTaskMinStatementSize) && !has(self.serverlessTaskMaxStatementSize) && !has(self.targetCompletionInterval))
                 || (!has(self.warehouseName) && !has(self.warehouseRef))
-              message: sizes and completion interval are of tasks without a warehouse
+              message: serverless statement sizes and targetCompletionInterval cannot be set with a warehouse
             - rule: '!has(self.after) || self.after.all(each, !has(each.name) || self.after.exists_one(other, has(other.name)
                 && other.name == each.name))'
-              message: 'a task runs after another one once: after names one twice'
+              message: after must not list a task twice
               fieldPath: .after
             - rule: '!has(self.after) || self.after.all(each, !has(each.name) || each.name != self.name)'
-              message: a task can't run after itself
+              message: a task cannot run after itself
               fieldPath: .after
             - rule: '!has(self.finalizeName) || self.finalizeName != self.name'
-              message: a task can't finalize itself
+              message: a task cannot finalize itself
               fieldPath: .finalizeName
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete

@@ -389,10 +389,6 @@ spec:
                 maxLength: 1000000
                 minLength: 1
                 type: string
-              copyGrants:
-                type: boolean
-                description: 'Not supported: a view is never replaced, so that its grants stay: leave it out. Keeps grants
-                  when the view is replaced.'
               dataMetricSchedule:
                 maxLength: 256
                 minLength: 1
@@ -430,12 +426,6 @@ spec:
                 type: array
                 description: Data metric functions on the view. Functions added by others are not removed. Requires Enterprise
                   Edition, EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for Freehold's session.
-              tags:
-                type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the view, as a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             - statement
@@ -446,10 +436,10 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: set exactly one of schemaRef and schemaName
             - rule: (!has(self.recursive)) || (has(self.columns))
-              message: a recursive view needs columns
+              message: a recursive view requires columns
               fieldPath: .recursive
             - rule: (!has(self.dataMetricFunctions)) || (has(self.dataMetricSchedule))
-              message: set dataMetricSchedule, too
+              message: dataMetricFunctions requires dataMetricSchedule
               fieldPath: .dataMetricFunctions
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
@@ -471,12 +461,6 @@ spec:
               message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
                 delete this one when it isn''t needed'
               fieldPath: .schemaRef
-            - rule: '!has(self.copyGrants)'
-              message: 'NotSupported: a view is never replaced, so that its grants stay: leave it out'
-              fieldPath: .copyGrants
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -238,7 +238,7 @@ differences:
   # IMMEDIATELY resolves to the clock's start date.
   - ^ResourceMonitor.startTimestamp is 2027-01-15 .*, in a new object 2027-01-15
   # Columns keep their names, but not their comments and policies.
-  - ^View.columns is (?!.*(masking=Policy|comment=(?!''))).*, in a new
+  - ^View.columns is (?!.*(masking=AttachedPolicy|comment=(?!''))).*, in a new
   # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
   # The new object has no database.

@@ -65,7 +65,7 @@ class InternalDirectory(Directory):
     it.
     """
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Refreshes the directory table when files change."""
+    """Refreshes the directory table when files change. Cannot be changed in place."""
 
 
 class InternalStageSpec(InSchemaSpec):
@@ -79,7 +79,7 @@ class InternalStageSpec(InSchemaSpec):
         reset=KEEP,
         recreate_when=_ENCRYPTION_CODEC.requires_recreate,
     )
-    """Encryption of the files. Recreating the stage to change it loses its files."""
+    """Encryption of the files. Cannot be changed in place, and recreating the stage loses its files."""
     directory: InternalDirectory | None = directory(InternalDirectory)
     """Directory table, which lists the files on the stage."""
     file_format: FileFormatUse | None = file_format()

@@ -410,8 +410,9 @@ spec:
                     description: Refreshes the directory table when the stage is created. Defaults to true.
                   autoRefresh:
                     type: boolean
-                    description: 'Refreshes the directory table on event notifications from the cloud provider. Some changes
-                      need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                    description: 'Refreshes the directory table on event notifications from the cloud provider. Cannot be
+                      changed in place. Some changes need the annotation freehold.dev/force-new: the object is dropped and
+                      created again.'
                   notificationIntegration:
                     maxLength: 255
                     minLength: 1
@@ -461,8 +462,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object
-                          is dropped and created again.'
+                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
+                          the object is dropped and created again.'
                         enum:
                         - CSV
                         - JSON

@@ -221,8 +221,8 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               type:
-                description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object is dropped
-                  and created again.'
+                description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
+                  the object is dropped and created again.'
                 enum:
                 - CSV
                 - JSON

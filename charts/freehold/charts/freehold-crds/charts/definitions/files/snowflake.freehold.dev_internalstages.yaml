@@ -221,8 +221,8 @@ spec:
                   message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
                     one when it isn''t needed'
               encryption:
-                description: 'Encryption of the files. Recreating the stage to change it loses its files. Some changes need
-                  the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: 'Encryption of the files. Cannot be changed in place, and recreating the stage loses its files.
+                  Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 properties:
                   type:
                     description: 'Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE
@@ -248,8 +248,8 @@ spec:
                       and may now reject it.
                   autoRefresh:
                     type: boolean
-                    description: 'Refreshes the directory table when files change. Some changes need the annotation freehold.dev/force-new:
-                      the object is dropped and created again.'
+                    description: 'Refreshes the directory table when files change. Cannot be changed in place. Some changes
+                      need the annotation freehold.dev/force-new: the object is dropped and created again.'
                 required:
                 - enable
                 type: object
@@ -285,8 +285,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: 'Type of the files. Some changes need the annotation freehold.dev/force-new: the object
-                          is dropped and created again.'
+                        description: 'Type of the files. Cannot be changed in place. Some changes need the annotation freehold.dev/force-new:
+                          the object is dropped and created again.'
                         enum:
                         - CSV
                         - JSON

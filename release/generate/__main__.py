@@ -15,8 +15,8 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from release.generate import chart, dashboards, decision_table, kind_reference, metrics, pages
 from release.generate.chart_values import Crds, Values
 
-HEADER = "# Generated from the kind declarations by `make generate`; never edited by hand.\n"
-_VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.\n"
+HEADER = "# Generated from the kind declarations by `make generate`. Do not edit.\n"
+_VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`. Do not edit.\n"
 
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
@@ -65,7 +65,7 @@ def outputs(samples: Path) -> dict[Path, str]:
 def generate(
     root: Annotated[Path, typer.Argument(help="Root of the repository.")] = Path(),
     *,
-    check: Annotated[bool, typer.Option(help="Write nothing; fail when a file is stale.")] = False,
+    check: Annotated[bool, typer.Option(help="Write nothing, and fail if a file is out of date.")] = False,
 ) -> None:
     """Generate the CRDs, reference pages, chart values, permissions, dashboards and the README's table of kinds."""
     expected = {root / path: text for path, text in outputs(root / "docs/samples").items()}
@@ -74,7 +74,7 @@ def generate(
     stale = {path for path, text in expected.items() if not path.exists() or path.read_text() != text} | obsolete
     if check:
         for path in sorted(stale):
-            typer.echo(f"stale: {path}; run `make generate`", err=True)
+            typer.echo(f"{path} is out of date; run `make generate`", err=True)
         raise typer.Exit(1 if stale else 0)
     for path in sorted(stale):
         if path in obsolete:

@@ -43,24 +43,22 @@ CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 _EARLIER = CREATED_ON - timedelta(hours=1)
 
 
-def _evidence(how: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
-    return OwnershipProof.model_validate({"origin": how, "created_on": created_on, "role": "R", "time": created_on})
+def _proof(origin: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
+    return OwnershipProof.model_validate({"origin": origin, "created_on": created_on, "role": "R", "time": created_on})
 
 
 CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
-    "nothing was tried": {},
-    "a CREATE was refused": {"create_attempt": CreateAttempt(attempt=1, outcome="refused")},
-    "a CREATE may have succeeded": {
-        "create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")
-    },
-    "created": {"ownership": _evidence()},
-    "adopted": {"ownership": _evidence("adopted")},
-    "another incarnation was created": {"ownership": _evidence(created_on=_EARLIER)},
-    "another incarnation was, and a CREATE may have succeeded since": {
-        "ownership": _evidence(created_on=_EARLIER),
+    "no create attempt": {},
+    "CREATE rejected": {"create_attempt": CreateAttempt(attempt=1, outcome="refused")},
+    "CREATE outcome unknown": {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")},
+    "created": {"ownership": _proof()},
+    "adopted": {"ownership": _proof("adopted")},
+    "created an earlier object": {"ownership": _proof(created_on=_EARLIER)},
+    "created an earlier object, CREATE outcome unknown": {
+        "ownership": _proof(created_on=_EARLIER),
         "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent"),
     },
-    "a DROP was under way": {"ownership": _evidence(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
+    "DROP in progress": {"ownership": _proof(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
 }
 """Claim states, by row label."""
 
@@ -71,17 +69,17 @@ def example_observation(owner: str = "R", **columns: str) -> Observation:
 
 
 OBSERVED_STATES: Mapping[str, ObservedState | None] = {
-    "not looked at": None,
-    "as declared": example_observation(),
-    "differs in what ALTER mends": example_observation(comment="other"),
-    "differs in what no ALTER mends": example_observation(options="TRANSIENT", size="X-Small", type="INTERACTIVE"),
-    "another role owns it": example_observation("S"),
-    "shown by RESOLVE ALL alone": replace(
+    "not observed yet": None,
+    "matches the spec": example_observation(),
+    "differs in an alterable field": example_observation(comment="other"),
+    "differs in an immutable field": example_observation(options="TRANSIENT", size="X-Small", type="INTERACTIVE"),
+    "owned by another role": example_observation("S"),
+    "visible only through RESOLVE ALL": replace(
         example_observation("S"), parameters=None, details=None, unreadable="002003 (02000)"
     ),
-    "absence proved": Absence.PROVED,
-    "not seen": Absence.UNPROVED,
-    "the name is taken, and not seen": NameTaken(),
+    "confirmed absent": Absence.PROVED,
+    "absent or not visible": Absence.UNPROVED,
+    "exists but not visible": NameTaken(),
 }
 """Observed states, by row label."""
 
@@ -94,9 +92,9 @@ _CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"}), "sp
 _HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="y", uid="u")
 
 RECONCILE_CASES: Mapping[str, _Overrides] = {
-    "nothing else said": {},
-    "the spec changed": _CHANGED,
-    "the spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
+    "defaults": {},
+    "spec changed": _CHANGED,
+    "spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
     "`adoptionPolicy: adopt`": {"spec": {_POLICIES: {"adoption_policy": "adopt"}}},
     "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
     "`missingPolicy: Recreate`": {"spec": {_POLICIES: {"missing_policy": "Recreate"}}},
@@ -104,14 +102,14 @@ RECONCILE_CASES: Mapping[str, _Overrides] = {
 """User inputs for a resource that is not being deleted, by column label."""
 
 DELETION_CASES: Mapping[str, _Overrides] = {
-    "nothing else said": {},
+    "defaults": {},
     "`deletionPolicy: Delete`": {"spec": {"deletion_policy": "Delete"}},
     "`deletionPolicy: Orphan`": {"spec": {"deletion_policy": "Orphan"}},
     "`paused: true`": {"spec": {"paused": True}},
     "`abandon-on-delete`": {"abandoned": True},
-    "`abandon-on-delete`, misspelt": {"invalid_annotation": "the annotation"},
-    "`transfer-to`, the heir is there": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
-    "`transfer-to`, it isn't": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
+    "`abandon-on-delete`, invalid value": {"invalid_annotation": "the annotation"},
+    "`transfer-to`, target ready": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
+    "`transfer-to`, target not ready": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
 }
 """User inputs for a resource that is being deleted, by column label."""
 
@@ -138,25 +136,25 @@ def format_decision(decision: object) -> str:
     match decision:
         case Blocked(reason=reason):
             return f"`{reason}`"
-        case RecordOwnership(origin=how):
-            return f"record: {how}"
+        case RecordOwnership(origin=origin):
+            return f"record as {origin}"
         case Update(drift=drift):
-            return "ALTER back" if drift else "ALTER"
-        case Release(retained=left):
-            return "let go, it stays" if left else "let go"
+            return "ALTER (correct drift)" if drift else "ALTER"
+        case Release(retained=retained):
+            return "release, keep object" if retained else "release"
         case _:
             return _DECISION_LABELS[type(decision)]
 
 
 _DECISION_LABELS: Mapping[type, str] = {
-    Observe: "look",
+    Observe: "observe",
     Create: "CREATE",
     Recreate: "DROP, CREATE",
-    ClearIntent: "withdraw the intent",
-    ReportDrift: "tell the drift",
-    InSync: "in order",
+    ClearIntent: "clear intent",
+    ReportDrift: "report drift",
+    InSync: "in sync",
     Drop: "DROP",
-    TransferClaim: "hand over",
+    TransferClaim: "transfer",
 }
 
 
@@ -166,12 +164,12 @@ def page() -> str:
         (
             "# Decisions",
             "",
-            "Generated from the functions that decide, by `make generate`. Each pass decides, acts, looks and decides",
-            "again, until it is in order or stops with a reason (see [conditions](conditions.md)).",
-            "What is seen stands in one row where the answers are the same. While a DROP whose answer was lost may",
-            "still be under way, every pass ends with `Deleting` instead.",
-            *_section("Resources that stay", RECONCILE_CASES, decide),
-            *_section("Resources that are deleted", DELETION_CASES, decide_deletion),
+            "These tables are generated from the decision functions by `make generate`. A reconcile repeats the steps",
+            "observe, decide and act until the object is in sync or a [reason](reasons.md) stops it. Observed states",
+            "with the same decisions share a row. While a DROP with an unknown outcome may still be running, every",
+            "reconcile ends with `Deleting` instead.",
+            *_section("Reconcile", RECONCILE_CASES, decide),
+            *_section("Deletion", DELETION_CASES, decide_deletion),
             "",
         )
     )
@@ -181,7 +179,7 @@ def _section(
     title: str, cases: Mapping[str, _Overrides], decide_fn: Callable[[ReconcileInput, ObservedState | None], object]
 ) -> Iterator[str]:
     for kind, holds in (("Database", "holds data"), ("Warehouse", "holds no data")):
-        yield from ("", f"## {title}: a kind that {holds}", "", _row(("The claim says", "The object is", *cases)))
+        yield from ("", f"## {title}: a kind that {holds}", "", _row(("Claim state", "Observed state", *cases)))
         yield _row(["---"] * (len(cases) + 2))
         for claim_name, claim in CLAIM_STATES.items():
             rows: dict[tuple[str, ...], list[str]] = {}

@@ -19,7 +19,7 @@ Every pod serves these Prometheus metrics, along with the usual `process_*` and 
 [Monitoring](../operations/monitoring.md). The `provider` label is a ProviderConfig's `<namespace>/<name>`, and its
 series are removed with it. No label contains the name of another resource, SQL, or a message.
 
-| metric | type | labels | means | process |
+| Metric | Type | Labels | Description | Process |
 | --- | --- | --- | --- | --- |
 """
 

@@ -71,13 +71,13 @@ def errors_page() -> str:
 def _error_section(error_class: ErrorClass) -> Iterator[str]:
     yield f"## {error_class.value.capitalize()}"
     yield ""
-    yield f"What Freehold does: {error_class.action}."
+    yield f"Handling: {error_class.action}."
     yield ""
     if states := SQLSTATES.get(error_class):
-        yield f"SQLSTATE of unknown numbers: {', '.join(f'`{state}`' for state in states)}."
+        yield f"SQLSTATEs that put an unlisted error in this class: {', '.join(f'`{state}`' for state in states)}."
         yield ""
     if rows := KNOWN_ERRORS.get(error_class):
-        yield "| Number or text | What is the matter | What helps |"
+        yield "| Number or text | Cause | Remedy |"
         yield "| --- | --- | --- |"
         # Errors that are matched by message sort last.
         for row in sorted(rows, key=lambda row: row.numbers or (10**6,)):
@@ -95,7 +95,7 @@ def _format_error_key(row: KnownError) -> str:
 
 _REASONS_PREFACE = """# Reasons: Snowflake
 
-Every reason that a [condition](conditions.md) or event of a Snowflake resource can have. The condition's message names
+These reasons appear in the [conditions](conditions.md) and Events of Snowflake resources. The message names
 the field, object or privilege concerned. See also [Troubleshooting](../operations/troubleshooting.md),
 [Snowflake errors](errors.md) and the [reasons of PostgreSQL resources](postgresql-reasons.md).
 """
@@ -121,7 +121,7 @@ def reasons_page() -> str:
         tables[_reason_section(reason) if remedy else _NORMAL].append(f"| {' | '.join(cells)} |")
     lines = [_REASONS_PREFACE]
     for title, rows in tables.items():
-        headings = ["Reason", "Meaning", *(() if title == _NORMAL else ("What to do",))]
+        headings = ["Reason", "Meaning", *(() if title == _NORMAL else ("Remedy",))]
         lines += [f"## {title}", "", f"| {' | '.join(headings)} |", "| --- " * len(headings) + "|", *rows, ""]
     return "\n".join(lines)
 

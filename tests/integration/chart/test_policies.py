@@ -244,7 +244,7 @@ def try_delete_as_webhook(release: Release) -> str:
 def test_claim_identity_is_immutable(release: Release, user: str) -> None:
     assert not try_create(release, user, claim())
     moved = {"identity": claim()["spec"]["identity"] | {"fqn": '"OTHER"'}}
-    assert "identity can't be changed" in try_replace(release, user, moved)
+    assert "identity is immutable" in try_replace(release, user, moved)
 
 
 @pytest.fixture

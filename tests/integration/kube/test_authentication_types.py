@@ -43,34 +43,37 @@ VALID: dict[str, dict[str, Any]] = {
 }
 
 INVALID = {
-    "no credentials": ({"authenticationType": "KeyPair", "user": "U"}, "must have credentials: name the Secret"),
-    "token without Secret": ({"authenticationType": "OAuthToken"}, "must have credentials"),
-    "no user": ({"authenticationType": "KeyPair", "credentials": CREDENTIALS}, "must have user: write the login name"),
+    "no credentials": ({"authenticationType": "KeyPair", "user": "U"}, "OAuthToken; set credentials.secretRef"),
+    "token without Secret": ({"authenticationType": "OAuthToken"}, "credentials is required when"),
+    "no user": ({"authenticationType": "KeyPair", "credentials": CREDENTIALS}, "set it to the login name"),
     "passphrase with password": (
         VALID["password"] | {"credentials": CREDENTIALS | {"passphraseKey": "p"}},
-        "credentials.passphraseKey goes with authenticationType KeyPair only: remove it",
+        "credentials.passphraseKey may be set only when authenticationType is KeyPair",
     ),
-    "no client": ({"authenticationType": "OAuthClientCredentials"}, "must have oauth: write clientId"),
+    "no client": ({"authenticationType": "OAuthClientCredentials"}, "OAuthClientCredentials; set clientId"),
     "oauth with key pair": (
         KEY_PAIR | {"oauth": OAUTH},
-        "oauth goes with authenticationType OAuthClientCredentials only",
+        "oauth may be set only when authenticationType is OAuthClientCredentials",
     ),
     "credentials with client credentials": (
         CLIENT | {"credentials": CREDENTIALS},
-        "credentials goes with authenticationType KeyPair or",
+        "credentials may be set only when authenticationType is KeyPair or",
     ),
-    "credentials with workload identity": (WORKLOAD | {"credentials": CREDENTIALS}, "credentials goes with"),
-    "user with workload identity": (WORKLOAD | {"user": "U"}, "the user that Snowflake has for the token: remove user"),
+    "credentials with workload identity": (WORKLOAD | {"credentials": CREDENTIALS}, "credentials may be set only"),
+    "user with workload identity": (WORKLOAD | {"user": "U"}, "user must not be set when authenticationType"),
     "workloadIdentity with key pair": (
         KEY_PAIR | {"workloadIdentity": {}},
-        "workloadIdentity goes with authenticationType",
+        "workloadIdentity may be set only when authenticationType",
     ),
     "cloud workload identity": (
         WORKLOAD | {"workloadIdentity": {"provider": "AWS"}},
-        "workloadIdentity.provider OIDC only",
+        "workloadIdentity.provider must be OIDC",
     ),
-    "token file": (WORKLOAD | {"workloadIdentity": {"tokenFilePath": "/var/run/secrets/x"}}, "the chart says alone"),
-    "audience": (WORKLOAD | {"workloadIdentity": {"audience": "x"}}, "the chart's workloadIdentity.audience"),
+    "token file": (
+        WORKLOAD | {"workloadIdentity": {"tokenFilePath": "/var/run/secrets/x"}},
+        "the chart sets the token path",
+    ),
+    "audience": (WORKLOAD | {"workloadIdentity": {"audience": "x"}}, "chart value workloadIdentity.audience"),
     "token URL without TLS": (CLIENT | {"oauth": OAUTH | {"tokenRequestURL": "http://idp.example.com"}}, "^https://"),
     "two Secrets": (
         KEY_PAIR | {"proxy": PROXY | {"credentialsRef": {"name": "other", "key": "proxy"}}},
@@ -81,7 +84,7 @@ INVALID = {
         "oauth.clientSecretRef and proxy.credentialsRef must name the same Secret",
     ),
     "reserved parameter": (KEY_PAIR | {"sessionParameters": {"QUERY_TAG": "x"}}, "must not set ABORT_DETACHED_QUERY"),
-    "lowercase parameter": (KEY_PAIR | {"sessionParameters": {"query_tag": "x"}}, "written in capital letters"),
+    "lowercase parameter": (KEY_PAIR | {"sessionParameters": {"query_tag": "x"}}, "names must be uppercase"),
     "quotes in the tag": (KEY_PAIR | {"queryTag": 'a"b'}, "queryTag"),
     "unlimited login timeout": (KEY_PAIR | {"loginTimeoutSeconds": 3601}, "loginTimeoutSeconds"),
 }

@@ -66,5 +66,5 @@ async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> 
     moved = acquired.claim.spec.model_copy(
         update={"identity": new_claim(other, "ACME.PROD", holder(namespace)).spec.identity}
     )
-    with pytest.raises(errors.ApiError, match="identity can't be changed"):
+    with pytest.raises(errors.ApiError, match="identity is immutable"):
         await store.replace(acquired.claim, moved)

@@ -16,10 +16,10 @@ VALID = [
 ]
 
 INVALID = [
-    ({"resyncInterval": "9s"}, "resyncInterval must be from 10s to 24h"),
-    ({"resyncInterval": "25h"}, "resyncInterval must be from 10s to 24h"),
-    ({"deepResyncInterval": "59s"}, "deepResyncInterval must be from 1m to 168h"),
-    ({"deepResyncInterval": "999999h"}, "deepResyncInterval must be from 1m to 168h"),
+    ({"resyncInterval": "9s"}, "resyncInterval must be between 10s and 24h"),
+    ({"resyncInterval": "25h"}, "resyncInterval must be between 10s and 24h"),
+    ({"deepResyncInterval": "59s"}, "deepResyncInterval must be between 1m and 168h"),
+    ({"deepResyncInterval": "999999h"}, "deepResyncInterval must be between 1m and 168h"),
     ({"resyncInterval": "5 minutes"}, "spec.resyncInterval"),
     ({"rateLimit": {"perAccount": {"rate": 0, "burst": 1}}}, "spec.rateLimit.perAccount.rate"),
     ({"rateLimit": {"perAccount": {"rate": 5}}}, "spec.rateLimit.perAccount.burst"),

@@ -102,8 +102,8 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "a bad digest": (CLUSTER, ("postgresImage",), "postgres:17@sha256:abc", "must be an image with a tag"),
     "tag latest": (CLUSTER, ("postgresImage",), "postgres:latest", "cannot use the tag latest"),
     "image of another major version": (CLUSTER, ("postgresImage",), "r:17/postgres:16.2", "the same major version"),
-    "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "set exactly one of"),
-    "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "set exactly one of"),
+    "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "exactly one of"),
+    "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "exactly one of"),
     "clone with recovery target": (
         CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "cloned in its current state"
     ),
@@ -153,10 +153,10 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
 }  # fmt: skip
 
 UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
-    "change class config": (CLASS, ("config", "instances"), 2, "config can't be changed"),
+    "change class config": (CLASS, ("config", "instances"), 2, "config is immutable"),
     "change cnpg setting": (CLASS, ("cnpg", "primaryUpdateMethod"), "restart", ""),
     "change pooler setting": (CLASS, ("cnpg", "connectionPooler", "config"), {"max_client_conn": "500"}, ""),
-    "another class": (CLUSTER, ("class",), "other", "class can't be changed"),
+    "another class": (CLUSTER, ("class",), "other", "class is immutable"),
     "more storage": (CLUSTER, ("storage",), "0.2Ti", ""),
     "less storage": (CLUSTER, ("storage",), "99Gi", "storage cannot be reduced"),
     "remove storage": (CLUSTER, ("storage",), REMOVE, "storage cannot be reduced"),
@@ -167,14 +167,14 @@ UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "an older major version": (CLUSTER, ("postgresVersion",), "16", "cannot be removed or set to an older"),
     "remove version": (CLUSTER, ("postgresVersion",), REMOVE, "cannot be removed"),
     "another source": (
-        CLUSTER, (*RESTORE, "volumeSnapshot", "storage"), "other", "bootstrapFrom can't be changed"
+        CLUSTER, (*RESTORE, "volumeSnapshot", "storage"), "other", "bootstrapFrom is immutable"
     ),
-    "no source": (CLUSTER, RESTORE, REMOVE, "bootstrapFrom can't be added or removed"),
-    "no password": (CLUSTER, ("passwordConfig",), REMOVE, "passwordConfig can't be added or removed"),
+    "no source": (CLUSTER, RESTORE, REMOVE, "bootstrapFrom is immutable and cannot be added or removed"),
+    "no password": (CLUSTER, ("passwordConfig",), REMOVE, "passwordConfig is immutable and cannot be added or removed"),
     "change deletion policy": (CLUSTER, ("clusterDeletionPolicy",), "Delete", ""),
-    "another cluster": (DATABASE, ("clusterRef", "name"), "other", "clusterRef can't be changed"),
-    "add encoding": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding can't be added or removed"),
-    "another locale": (DATABASE, (*SECOND, "icuLocale"), "en", "icuLocale can't be changed"),
+    "another cluster": (DATABASE, ("clusterRef", "name"), "other", "clusterRef is immutable"),
+    "add encoding": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding is immutable and cannot be added or removed"),
+    "another locale": (DATABASE, (*SECOND, "icuLocale"), "en", "icuLocale is immutable"),
     "add extension": (DATABASE, (*FIRST, "extensions"), ["pgcrypto", "pg_trgm"], ""),
     "remove database": (DATABASE, ("databases",), [SPECS[DATABASE]["databases"][1]], ""),
 }  # fmt: skip
@@ -256,7 +256,7 @@ def test_bootstrap_source_cannot_be_added_to_existing_cluster(control_plane: Con
     manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, REMOVE))
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest)
     errors = _dry_run_errors(control_plane, "replace", namespace, [_manifest(CLUSTER, "orders", SPECS[CLUSTER])])
-    assert "bootstrapFrom can't be added or removed" in errors
+    assert "bootstrapFrom is immutable and cannot be added or removed" in errors
 
 
 @pytest.mark.parametrize("kind", [CLUSTER, DATABASE])

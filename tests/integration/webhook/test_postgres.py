@@ -161,7 +161,7 @@ async def test_wal_snapshot_requires_wal_storage(platform: PostgresPlatform) -> 
 
 async def test_bootstrap_source_cannot_be_added_to_existing_cluster(platform: PostgresPlatform) -> None:
     denial = await platform.patch(CLUSTERS, platform.name, {"bootstrapFrom": {"cluster": {"name": "other"}}})
-    assert "bootstrapFrom can't be added or removed" in str(denial)
+    assert "bootstrapFrom is immutable and cannot be added or removed" in str(denial)
 
 
 async def test_backup_destination_is_required_only_if_backups_are_enabled(platform: PostgresPlatform) -> None:

@@ -46,7 +46,7 @@ async def test_conflict_in_same_namespace_names_owner(env: AdmissionEnv) -> None
     result = await env.submit("Database", "a", "second", {"name": "ANALYTICS"})
     assert result.outcome is Outcome.DENIED
     assert 'Database "ANALYTICS" in account ACME.PROD is owned by Database a/db' in result.message
-    assert "choose another name" in result.message
+    assert "Choose another name" in result.message
     assert env.claims == {'"ANALYTICS"': "Database a/db"}
 
 
@@ -168,7 +168,7 @@ async def test_missing_reference_is_admitted_with_warning(
 ) -> None:
     result = await env.submit(kind, "a", "x", spec)
     assert result.outcome is Outcome.UNDECIDED
-    assert result.message == f"{missing} doesn't exist; until that changes, what refers to it isn't checked"
+    assert result.message == f"{missing} not found; until that changes, what refers to it isn't checked"
     # The message is the same for all referring resources, so kubectl prints it only once.
     assert (await env.submit(kind, "a", "y", {**spec, "name": "E"})).message == result.message
     assert env.claims == {}
@@ -266,7 +266,7 @@ async def test_invalid_deletion_confirmation_warns(env: AdmissionEnv) -> None:
     spec = {"authenticationType": "KeyPair", "account": "ACME-PROD", "user": "U"}
     result = await env.submit("ProviderConfig", "a", "p", spec, annotations={CONFIRMED_UNTIL: "tomorrow"})
     assert result.outcome is Outcome.ALLOWED
-    assert f"annotation {CONFIRMED_UNTIL} is 'tomorrow', which is no time" in result.warnings[-1]
+    assert f"annotation {CONFIRMED_UNTIL} invalid time 'tomorrow'" in result.warnings[-1]
 
 
 async def test_unverified_provider_creates_no_claim(env: AdmissionEnv) -> None:
@@ -317,8 +317,8 @@ async def test_task_reference_to_another_schema_is_denied(
     env.kube.put(path, "root", "a", spec={**provider, **task("ELSEWHERE")})
     result = await env.submit("Task", "a", "y", task("R") | fields)
     assert result.outcome is Outcome.DENIED
-    assert f"Task a/root in spec.{field} lies in schema" in result.message
-    assert '"D"."ELSEWHERE", and not in "D"."R"' in result.message
+    assert f"Task a/root in spec.{field} is in schema" in result.message
+    assert '"D"."ELSEWHERE", not in "D"."R"' in result.message
     assert not [each for each in env.claims if '"R"' in each]
     # An unrelated update is still allowed.
     changed = await env.submit("Task", "a", "x", task("S") | fields | {"comment": "c"}, old=task("S") | fields)
@@ -422,7 +422,7 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     result = await env.submit("Warehouse", "a", "w", spec)
     assert result.outcome is Outcome.DENIED
-    assert result.message == "spec.tables: not a dotted name: 'a..b'"
+    assert result.message == "spec.tables: invalid identifier 'a..b'"
     assert env.claims == {}
 
 

@@ -91,8 +91,8 @@ async def submit_statement(env: AdmissionEnv, execute: str, old: str | None = No
     ("execute", "message"),
     [
         ("DROP TABLE DB.SC.OLD", "set dangerousAllowDestructive to true"),
-        ("USE ROLE x", "it changes a session"),
-        ("SELECT 'x", "has no certain end"),
+        ("USE ROLE x", "it changes a shared session"),
+        ("SELECT 'x", "is unterminated"),
     ],
 )
 async def test_invalid_script_is_denied(env: AdmissionEnv, execute: str, message: str) -> None:

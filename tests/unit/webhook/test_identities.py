@@ -122,12 +122,12 @@ async def test_ambiguous_data_type_is_denied_with_alternative(env: IdentityEnv) 
 @pytest.mark.parametrize(
     ("kind", "spec", "message"),
     [
-        (TASK, {"name": "T", "schedule": "1 DAY", **IN_SCHEMA}, "spec.schedule: '1 DAY' is no schedule"),
-        (TASK, {"name": "T", "after": ["D.S.ROOT", "a..b"], **IN_SCHEMA}, "spec.after[1]: not a dotted name: 'a..b'"),
+        (TASK, {"name": "T", "schedule": "1 DAY", **IN_SCHEMA}, "spec.schedule: invalid schedule '1 DAY'"),
+        (TASK, {"name": "T", "after": ["D.S.ROOT", "a..b"], **IN_SCHEMA}, "spec.after[1]: invalid identifier 'a..b'"),
         (
             GRANT,
             {"privileges": ["SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"},
-            "spec.privileges[0]: SELECT can't be granted on SCHEMA",
+            "spec.privileges[0]: SELECT cannot be granted on SCHEMA",
         ),
         (
             MASKING_POLICY,
@@ -137,7 +137,7 @@ async def test_ambiguous_data_type_is_denied_with_alternative(env: IdentityEnv) 
         (
             MASKING_POLICY,
             {"name": "P", "body": "val EXEMPT_OTHER_POLICIES = TRUE", **IN_SCHEMA},
-            "spec.body: EXEMPT_OTHER_POLICIES = in line 1 isn't part of an expression",
+            "spec.body: EXEMPT_OTHER_POLICIES = on line 1 is not part of the expression",
         ),
     ],
 )
@@ -236,7 +236,7 @@ async def test_resource_with_invalid_identity_can_be_updated_and_corrected(env: 
     assert (await env.apply(OWNERSHIP, "a", **invalid)).cause == Cause.INVALID
     changed = await env.apply(OWNERSHIP, "a", old=invalid, **invalid, managementPolicies={"driftPolicy": "detect-only"})
     assert changed.outcome is Outcome.ALLOWED
-    assert changed.warnings == ("not a dotted name: 'a..b'",)
+    assert changed.warnings == ("invalid identifier 'a..b'",)
     assert (await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.", roleName="R")).cause == Cause.INVALID
     corrected = await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.b.c", roleName="R")
     assert corrected.outcome is Outcome.ALLOWED
@@ -250,7 +250,7 @@ async def test_only_transfer_target_is_admitted(env: IdentityEnv) -> None:
     assert (await env.apply(TABLE, "c", name="X", **IN_SCHEMA)).outcome is Outcome.DENIED
     target = await env.apply(TABLE, "b", name="X", **IN_SCHEMA)
     assert target.outcome is Outcome.ALLOWED
-    assert any("comes over from a Table in another namespace" in warning for warning in target.warnings)
+    assert any("will be transferred from a Table in another namespace" in warning for warning in target.warnings)
     assert env.claims == {'"D"."S"."X"': "a"}
 
 

@@ -154,13 +154,13 @@ async def test_unreadable_class_is_undecided(env: PostgresAdmissionEnv) -> None:
     env.put("PostgresClusterClass", "newer", "", {**CLASS, "sharding": {}})
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "newer"})
     assert result.outcome is Outcome.UNDECIDED
-    assert "has a spec that this release can't read" in result.message
+    assert "has a spec that this release cannot parse" in result.message
 
 
 async def test_database_with_missing_cluster_is_undecided(env: PostgresAdmissionEnv) -> None:
     result = await env.submit_postgres("PostgresDatabase", "app", {**APP, "clusterRef": {"name": "later"}})
     assert (result.outcome, result.cause) == (Outcome.UNDECIDED, Cause.DEPENDENCY)
-    assert "PostgresCluster a/later in spec.clusterRef doesn't exist" in result.message
+    assert "PostgresCluster a/later in spec.clusterRef not found" in result.message
 
 
 async def test_cluster_allows_only_listed_namespaces(env: PostgresAdmissionEnv) -> None:

@@ -87,7 +87,7 @@ async def test_recreated_cluster_has_new_account_key(kube: MemoryKube) -> None:
 async def test_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -> None:
     result = await admit(kube, "a", "first", _spec("app", cluster="missing"))
     assert result.outcome is Outcome.UNDECIDED
-    assert "PostgresCluster dbs/missing in spec.clusterRef doesn't exist" in result.message
+    assert "PostgresCluster dbs/missing in spec.clusterRef not found" in result.message
     spec = PostgresDatabaseSpec.model_validate(_spec("app", cluster="missing"))
     assert isinstance(await resolve_account(DATABASE, spec, "a", live_getter(kube)), Unresolved)
 

@@ -75,7 +75,7 @@ _MAX_FORMATTED_ERRORS = 1000
 def format_validation_error(error: ValidationError) -> str:
     """Format validation errors as one line."""
     if error.error_count() > _MAX_FORMATTED_ERRORS:
-        return f"{error.error_count()} faults"
+        return f"{error.error_count()} validation errors"
     errors = error.errors(include_url=False, include_context=False, include_input=False)
     messages = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in errors[:_MAX_LISTED_ERRORS]]
     return "; ".join(

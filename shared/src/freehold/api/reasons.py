@@ -13,7 +13,7 @@ class Reason(StrEnum):
     AVAILABLE = "Available"
     """The object matches the spec, the ProviderConfig can log in, or all references are ready."""
     RECONCILE_SUCCESS = "ReconcileSuccess"
-    """The last reconciliation succeeded."""
+    """The last reconcile succeeded."""
     CREATED = "Created"
     """The object was created."""
     DELETING = "Deleting"
@@ -25,12 +25,12 @@ class Reason(StrEnum):
     DROPPED = "Dropped"
     """The object was dropped."""
     RELEASED = "Released"
-    """The object was left in Snowflake and no longer has an owner."""
+    """The object was kept in Snowflake and is no longer managed by Freehold."""
     CLAIM_TRANSFERRED = "ClaimTransferred"
-    """The object now belongs to another resource. No statement was sent."""
+    """The object is now owned by another resource. No statement was sent."""
     DRIFT_DETECTED = "DriftDetected"
-    """The object was changed outside Freehold, and the change may not or cannot be reverted. Remedy: Revert it by hand,
-    or update the manifest."""
+    """The object was changed outside Freehold, and `driftPolicy` is `detect-only` or Freehold cannot revert the
+    change. Remedy: Revert it manually, or update the manifest."""
     DRIFT_CORRECTED = "DriftCorrected"
     """A change made outside Freehold was reverted. The message shows both values."""
     NOT_CONVERGING = "NotConverging"
@@ -61,7 +61,7 @@ class Reason(StrEnum):
     """A GrantOwnership transfers an object to a role other than the `useRole` of the resource that manages it. Remedy:
     Use the same role in both, or grant the new owner to that role.
     """
-    SECRET_NOT_PROTECTED = "SecretNotProtected"
+    SECRET_NOT_PROTECTED = "SecretNotProtected"  # noqa: S105  # not a secret
     """The ProviderConfig's Secret is not protected from deletion. Remedy: Create the RoleBinding given in the
     message."""
 
@@ -81,15 +81,16 @@ class Reason(StrEnum):
     `managementPolicies.adoptionPolicy: adopt`. If you drop the object instead, `freehold.dev/reconcile-now` retries at
     once."""
     OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
-    """The new object belongs to another role, usually because of a future OWNERSHIP grant. Remedy: Grant its ownership
+    """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Grant its ownership
     back to Freehold's role."""
     REPLACED = "Replaced"
-    """The object was dropped and created again outside Freehold. Remedy: Set `managementPolicies.adoptionPolicy: adopt`
+    """The object was dropped and recreated outside Freehold. Remedy: Set `managementPolicies.adoptionPolicy: adopt`
     to manage the new one."""
     EXTERNAL_OBJECT_MISSING = "ExternalObjectMissing"
-    """The object no longer exists. Remedy: UNDROP it, or set `managementPolicies.missingPolicy: Recreate` to get a new, empty one."""
+    """The object no longer exists. Remedy: UNDROP it, or set `managementPolicies.missingPolicy: Recreate` to create
+    an empty one."""
     NOT_VISIBLE = "NotVisible"
-    """The role cannot see or read the object, and cannot prove that it is gone. Remedy: Run the GRANT given in the
+    """Freehold's role cannot see or read the object, which may still exist. Remedy: Run the GRANT given in the
     message. To finish a deletion without it, set `freehold.dev/abandon-on-delete`."""
     UNUSABLE = "Unusable"
     """The object matches the spec but cannot be used, such as a stale stream. Remedy: Fix the cause, or recreate the
@@ -106,16 +107,16 @@ class Reason(StrEnum):
     VALIDATION_FAILED = "ValidationFailed"
     """The manifest is invalid. Remedy: Correct the field named in the message."""
     DELETE_BLOCKED = "DeleteBlocked"
-    """Something prevents the DROP. Remedy: Remove the obstacle named in the message, or set
+    """The DROP is blocked, for example by contents or dependents. Remedy: Fix the cause in the message, or set
     `freehold.dev/abandon-on-delete` to keep the object."""
     GRANT_NOT_EXECUTED = "GrantNotExecuted"
-    """Snowflake did not grant one of the privileges. The others are granted. Remedy: Give Freehold's role ownership of
+    """Snowflake did not grant one of the privileges. The others are granted. Remedy: Grant Freehold's role ownership of
     the object, the grant option, or MANAGE GRANTS."""
     TERMINAL_ERROR = "TerminalError"
     """Snowflake rejected a statement, and retrying will not help. Remedy: Fix the cause in the message, which includes
     Snowflake's error number."""
     RECONCILE_ERROR = "ReconcileError"
-    """Snowflake did not respond, or returned an error that may be temporary. Remedy: Usually nothing. If a privilege is
+    """Snowflake did not respond, or returned an error that may be temporary. Remedy: Usually none. If a privilege is
     missing, run the GRANT given in the message."""
 
     KIND_NOT_ALLOWED = "KindNotAllowed"

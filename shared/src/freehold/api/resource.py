@@ -92,13 +92,13 @@ def with_cel_rules(*rules: Rule) -> JsonDict:
 def at_most_one(*fields: str) -> Rule:
     """Return a rule that allows at most one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
-    return Rule(f"{count} <= 1", f"set at most one of {_join_fields(fields)}")
+    return Rule(f"{count} <= 1", f"at most one of {_join_fields(fields)} may be set")
 
 
 def exactly_one(*fields: str) -> Rule:
     """Return a rule that requires exactly one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
-    return Rule(f"{count} == 1", f"set exactly one of {_join_fields(fields)}")
+    return Rule(f"{count} == 1", f"exactly one of {_join_fields(fields)} must be set")
 
 
 def not_greater_than(low: str, high: str) -> Rule:
@@ -115,7 +115,7 @@ def duration_within(field: str, minimum: str, maximum: str) -> Rule:
     value = f"duration(self.{field})"
     return Rule(
         f"!has(self.{field}) || {value} >= duration('{minimum}') && {value} <= duration('{maximum}')",
-        f"{field} must be from {minimum} to {maximum}",
+        f"{field} must be between {minimum} and {maximum}",
         field,
     )
 

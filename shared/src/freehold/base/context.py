@@ -26,7 +26,7 @@ class FencingToken:
     epoch: int
 
 
-_fencing_token: ContextVar[FencingToken | None] = ContextVar("freehold_tenure", default=None)
+_fencing_token: ContextVar[FencingToken | None] = ContextVar("freehold_fencing_token", default=None)
 
 
 def current_fencing_token() -> FencingToken | None:
@@ -63,7 +63,7 @@ class PriorityContext:
 
 
 _DEFAULT_PRIORITY = PriorityContext()
-_priority: ContextVar[PriorityContext] = ContextVar("freehold_urgency")
+_priority: ContextVar[PriorityContext] = ContextVar("freehold_priority")
 
 
 def current_priority() -> PriorityContext:

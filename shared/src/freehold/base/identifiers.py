@@ -28,15 +28,15 @@ def validate_name(name: str) -> str:
         InvalidName: The name is empty, is longer than 255 characters, or contains NUL or a lone surrogate.
     """
     if not name:
-        raise InvalidName("a name can't be empty")
+        raise InvalidName("name must not be empty")
     if len(name) > MAX_LENGTH:
-        raise InvalidName(f"a name has at most {MAX_LENGTH} characters, this one has {len(name)}: {name[:40]!r}…")
+        raise InvalidName(f"name must have at most {MAX_LENGTH} characters, but has {len(name)}: {name[:40]!r}…")
     if "\0" in name:
-        raise InvalidName(f"a name can't hold a NUL character: {name!r}")
+        raise InvalidName(f"name must not contain a NUL character: {name!r}")
     try:
         name.encode()
     except UnicodeEncodeError as error:
-        raise InvalidName(f"a name must be valid Unicode: {name!r}") from error
+        raise InvalidName(f"name must be valid Unicode: {name!r}") from error
     return name
 
 
@@ -67,7 +67,7 @@ def split(text: str) -> tuple[str, ...]:
         if text[position] != ".":
             break
         position += 1
-    raise InvalidName(f"not a dotted name: {text!r}")
+    raise InvalidName(f"invalid identifier {text!r}; enclose parts with special characters in double quotes")
 
 
 def split_signature(text: str) -> tuple[str, ...]:
@@ -97,7 +97,7 @@ def split_in_schema(text: str) -> tuple[str, ...]:
 def _split_exactly(text: str, form: str) -> tuple[str, ...]:
     parts = split(text)
     if len(parts) != form.count(".") + 1:
-        raise InvalidName(f"a fully-qualified name has {form}: {text!r}")
+        raise InvalidName(f"{text!r} must be a fully qualified name with {form}")
     return parts
 
 

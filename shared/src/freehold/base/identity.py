@@ -49,7 +49,7 @@ class Name:
 
     def __post_init__(self) -> None:
         if not self.parts:
-            raise InvalidName("a name has at least one part")
+            raise InvalidName("name must have at least one part")
         for part in self.parts:
             validate_name(part)
         for argument in self.arguments or ():
@@ -78,11 +78,11 @@ class Binding:
     def __post_init__(self) -> None:
         for position, element in enumerate(self.elements):
             if isinstance(element, str) is bool(position % 2):
-                raise InvalidName(f"keywords and names take turns in a slot, keywords first: {self}")
+                raise InvalidName(f"binding must alternate keywords and names, starting with keywords: {self}")
             if isinstance(element, str) and not _KEYWORDS.fullmatch(element):
-                raise InvalidName(f"not keywords: {element!r}")
+                raise InvalidName(f"invalid keywords {element!r}")
         if not self.elements:
-            raise InvalidName("a slot has at least one keyword")
+            raise InvalidName("binding must have at least one keyword")
 
     def __str__(self) -> str:
         return " ".join(map(str, self.elements))
@@ -204,7 +204,7 @@ def _tokenize(fqn: str) -> Iterator[str | Name]:
         if fqn[position] != " ":
             break
         position += 1
-    raise InvalidName(f"not a printed identity: {fqn!r}")
+    raise InvalidName(f"invalid fully qualified name {fqn!r}")
 
 
 def _find_closing_parenthesis(text: str, opening: int) -> int:
@@ -214,7 +214,7 @@ def _find_closing_parenthesis(text: str, opening: int) -> int:
         depth += (text[position] == "(") - (text[position] == ")")
         if depth == 0:
             return position
-    raise InvalidName(f"not a printed identity: {text!r}")
+    raise InvalidName(f"invalid fully qualified name {text!r}")
 
 
 def split_arguments(text: str) -> tuple[str, ...]:
@@ -234,7 +234,7 @@ def split_arguments(text: str) -> tuple[str, ...]:
 def _check_argument(argument: str) -> None:
     """Reject an argument type with stray delimiters or outer spaces, which would not survive printing and parsing."""
     if '"' in argument or split_arguments(argument) != (argument,):
-        raise InvalidName(f"not an argument type: {argument!r}")
+        raise InvalidName(f"invalid argument type {argument!r}")
     depth = 0
     for character in argument:
         depth += (character == "(") - (character == ")")

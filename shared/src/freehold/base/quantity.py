@@ -33,7 +33,7 @@ def parse_quantity(text: str) -> Decimal:
     """
     match = _QUANTITY.fullmatch(text)
     if match is None:
-        raise ValueError(f"{text!r} is no quantity: write a number with a suffix, such as 50Gi or 500m")
+        raise ValueError(f"invalid quantity {text!r}; use a number with a suffix, such as 50Gi or 500m")
     number, suffix, exponent = match.groups()
     return Decimal(number) * (Decimal(10) ** int(exponent) if exponent else _FACTORS[suffix or ""])
 
@@ -46,7 +46,7 @@ def parse_postgres_size(text: str) -> int:
     """
     match = _SIZE.fullmatch(text)
     if match is None:
-        raise ValueError(f"{text!r} is no size: write a number with a unit, such as 256MB or 4GB")
+        raise ValueError(f"invalid size {text!r}; use a number with a unit, such as 256MB or 4GB")
     return int(match[1]) * _BYTES_PER_UNIT[match[2] or "MB"]
 
 

@@ -16,7 +16,7 @@ from dataclasses import fields, is_dataclass
 _MASK = "***"
 _QUOTE_START = re.compile(r"['\"`](?=\S)")
 """A quote character directly followed by text, which may be the start of a quotation."""
-_STRING = re.compile(r"(?P<mark>['\"`])(?P<text>.+?)(?P=mark)", re.DOTALL)
+_STRING = re.compile(r"(?P<quote>['\"`])(?P<text>.+?)(?P=quote)", re.DOTALL)
 _WORD = re.compile(r"[^\s'\"]+")
 _PEM_LINE_LENGTH = 64
 _MIN_FRAGMENT_LENGTH = 4

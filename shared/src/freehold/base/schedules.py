@@ -64,7 +64,7 @@ class _CronField:
     def check(self, text: str) -> None:
         for item in text.split(","):
             if not (self.last and re.fullmatch(self.last, item)) and not self._is_range(item):
-                raise InvalidSchedule(f"{text!r} is no {self.name} of a cron expression")
+                raise InvalidSchedule(f"invalid {self.name} {text!r} in cron expression")
 
     def _is_range(self, item: str) -> bool:
         """Return True if the item is `*`, a number or a range, with an optional step."""
@@ -106,7 +106,7 @@ def parse_schedule(text: str) -> Interval | Cron:
             field.check(each)
         return Cron(fields, cron["zone"])
     raise InvalidSchedule(
-        f"{text!r} is no schedule: write '<n> MINUTES' (or HOURS, SECONDS), or 'USING CRON <minute> <hour> "
+        f"invalid schedule {text!r}; use '<n> MINUTES' (or HOURS, SECONDS), or 'USING CRON <minute> <hour> "
         "<day of month> <month> <day of week> <time zone>'"
     )
 
@@ -119,7 +119,7 @@ def validate_cron(text: str) -> None:
     """
     fields = text.upper().split()
     if len(fields) != len(_CRON_FIELDS):
-        raise InvalidSchedule(f"{text!r} has {len(fields)} fields instead of {len(_CRON_FIELDS)}")
+        raise InvalidSchedule(f"cron expression {text!r} must have {len(_CRON_FIELDS)} fields, but has {len(fields)}")
     for field, each in zip(_CRON_FIELDS, fields, strict=True):
         replace(field, last="").check(each)
 
@@ -128,6 +128,6 @@ def _parse_interval(match: re.Match[str], text: str) -> Interval:
     seconds = int(match["number"][:12]) * _SECONDS_PER_UNIT[match["unit"][0].upper()]
     if not MIN_INTERVAL_SECONDS <= seconds <= MAX_INTERVAL_SECONDS:
         raise InvalidSchedule(
-            f"{text!r} isn't between {MIN_INTERVAL_SECONDS} seconds and {MAX_INTERVAL_SECONDS // 3600} hours"
+            f"interval {text!r} must be between {MIN_INTERVAL_SECONDS} seconds and {MAX_INTERVAL_SECONDS // 3600} hours"
         )
     return Interval(seconds)

@@ -78,7 +78,7 @@ def dollar_quoted(value: str) -> Sql:
         ValueError: The value would end the literal early.
     """
     if "$$" in value or value.endswith("$"):
-        raise ValueError("a text in $$ can't hold $$")
+        raise ValueError("a $$-quoted string must not contain $$ or end with $")
     return keywords(f"$${value}$$")
 
 

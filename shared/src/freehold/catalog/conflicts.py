@@ -22,29 +22,26 @@ class OwnerDetail(StrEnum):
 
 def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for an object that another resource owns, including the possible remedies."""
-    message = (
-        f"{_format_object(claim, requester)} is owned by {_format_owner(claim, requester, detail)}: choose another name"
-    )
+    owned = f"{_format_object(claim, requester)} is owned by {_format_owner(claim, requester, detail)}."
     if not _may_name_owner(claim, requester, detail):
-        return f"{message}, or ask who runs Freehold to have it given up"
-    message = f"{message}, or delete that resource first (its deletionPolicy says what becomes of the object)"
+        return f"{owned} Choose another name, or ask your Freehold administrator to release it."
+    message = f"{owned} Choose another name, or delete that resource first (its deletionPolicy applies)."
     if claim.spec.holder.kind != requester.kind:
         return message
-    return f"{message}, or annotate it {TRANSFER_ANNOTATION}={requester.namespaced_name} before that, and the object comes over"
+    annotation = f"{TRANSFER_ANNOTATION}={requester.namespaced_name}"
+    return f"{message} To transfer the object, annotate that resource with {annotation} before deleting it."
 
 
 def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for a transfer target that waits for the current owner to be deleted."""
-    owner = _format_owner(claim, requester, detail)
-    return f"{_format_object(claim, requester)} comes over from {owner} when that is deleted: nothing is dropped by it"
+    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
+    return f"{subject} will be transferred from {owner} when that resource is deleted. Nothing will be dropped."
 
 
 def holder_unknown_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for a claim whose holder's liveness is unknown."""
-    owner = _format_owner(claim, requester, detail)
-    return (
-        f"{_format_object(claim, requester)} is claimed by {owner}, and it isn't known whether that still stands for it"
-    )
+    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
+    return f"{subject} is claimed by {owner}. Freehold cannot determine whether that resource still manages it."
 
 
 def _format_object(claim: Claim, requester: Holder) -> str:

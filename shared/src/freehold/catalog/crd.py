@@ -16,10 +16,11 @@ from freehold.snowflake.model.property import Change, spec_fields
 _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
 """JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""
 
-_FORCE_NEW_HINT = f"the annotation {FORCE_NEW_ANNOTATION}: the object is dropped and created again."
-_CHANGE_NOTES = {Change.IDENTITY: "Can't be changed.", Change.RECREATE: f"A change needs {_FORCE_NEW_HINT}"}
+_FORCE_NEW_HINT = f"the {FORCE_NEW_ANNOTATION} annotation, which drops and recreates the object."
+_CHANGE_NOTES = {Change.IDENTITY: "Immutable.", Change.RECREATE: f"Changing it requires {_FORCE_NEW_HINT}"}
 """Sentences appended to the description of a field that cannot be altered in place."""
-_CONDITIONAL_RECREATE_NOTE = f"Some changes need {_FORCE_NEW_HINT}"
+_CONDITIONAL_RECREATE_NOTE = f"Some changes require {_FORCE_NEW_HINT}"
+_IMMUTABLE_HINT = "to change it, create a new resource"
 
 NOT_SUPPORTED = "Not supported"
 """Prefix of the description of a field that this release rejects."""
@@ -98,11 +99,11 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
         elif each.property.recreate_when is not None:
             node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
         if each.property.change is Change.IDENTITY:
-            _add_rules(node, [Rule("self == oldSelf", f"{each.name} can't be changed: {_IMMUTABLE_HINT}")])
+            _add_rules(node, [Rule("self == oldSelf", f"{each.name} is immutable; {_IMMUTABLE_HINT}")])
             if each.name not in node_schema.get("required", ()):
                 yield Rule(
                     f"has(self.{each.name}) == has(oldSelf.{each.name})",
-                    f"{each.name} can't be added or removed: {_IMMUTABLE_HINT}",
+                    f"{each.name} is immutable and cannot be added or removed; {_IMMUTABLE_HINT}",
                     each.name,
                 )
 
@@ -110,9 +111,6 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
 def _add_rules(node: dict[str, Any], rules: Iterable[Rule]) -> None:
     if added := [rule.validation for rule in rules]:
         node["x-kubernetes-validations"] = [*node.get("x-kubernetes-validations", ()), *added]
-
-
-_IMMUTABLE_HINT = "it is part of what the object is; make another resource, and delete this one when it isn't needed"
 
 
 def structural_schema(model: type[Model]) -> dict[str, Any]:

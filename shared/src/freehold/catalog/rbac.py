@@ -159,8 +159,8 @@ def _build_rules(
 ) -> tuple[PolicyRule, ...]:
     suffix = f"/{subresource}" if subresource else ""
     return tuple(
-        PolicyRule(group, tuple(plural + suffix for plural in _plurals(members)), verbs)
-        for group, members in _group_by(paths, attrgetter("group"))
+        PolicyRule(group, tuple(plural + suffix for plural in _plurals(grouped)), verbs)
+        for group, grouped in _group_by(paths, attrgetter("group"))
     )
 
 
@@ -169,7 +169,7 @@ def _group_and_scope(path: ResourceType) -> tuple[str, str]:
 
 
 def _group_by(paths: Iterable[ResourceType], by: Callable[[ResourceType], K]) -> list[tuple[K, list[ResourceType]]]:
-    return [(key, list(members)) for key, members in groupby(sorted(paths, key=by), by)]
+    return [(key, list(grouped)) for key, grouped in groupby(sorted(paths, key=by), by)]
 
 
 def _plurals(paths: Iterable[ResourceType]) -> list[str]:

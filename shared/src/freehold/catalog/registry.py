@@ -55,15 +55,15 @@ def parse_disabled_kinds(text: str) -> frozenset[str]:
     kinds = frozenset(filter(None, map(str.strip, text.split(","))))
     if unknown := min(kinds.difference(OPTIONAL_KINDS), default=None):
         suggestions = get_close_matches(unknown, OPTIONAL_KINDS) or OPTIONAL_KINDS
-        raise ValueError(f"{unknown!r} is no kind that can be disabled; these are: {', '.join(suggestions)}")
+        raise ValueError(f"kind {unknown!r} is unknown or cannot be disabled; use one of {', '.join(suggestions)}")
     return kinds
 
 
 def disabled_kind_message(kind: str) -> str:
     """Return the error message for a resource of a disabled kind."""
-    return f"kind {kind} is disabled in this installation: have it taken out of disabledKinds in the chart's values"
+    return f"kind {kind} is disabled in this installation; remove it from the chart value disabledKinds"
 
 
 def disabled_reference_message(kind: str, namespace: str, name: str) -> str:
     """Return the error message for a reference to a resource of a disabled kind."""
-    return f"{kind} {namespace}/{name} can't be referred to, since {disabled_kind_message(kind)}, or do without the reference"
+    return f"cannot refer to {kind} {namespace}/{name}: {disabled_kind_message(kind)}, or remove the reference"

@@ -143,7 +143,10 @@ async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec
         if not isinstance(own, Resolved) or not isinstance(other, Resolved):
             continue
         if (other_schema := other.parts[:-1]) != (own_schema := own.parts[:-1]):
-            return f"{reference} lies in schema {qualified(other_schema)}, and not in {qualified(own_schema)}: refer to one beside it"
+            return (
+                f"{reference} is in schema {qualified(other_schema)}, not in {qualified(own_schema)}; "
+                "refer to an object in the same schema"
+            )
     return None
 
 
@@ -261,7 +264,7 @@ async def _resolve_names(
 async def _get_required(ref: ResourceRef, path: ResourceType, get: ResourceGetter) -> Object:
     obj = await get(path, ref.namespace, ref.name)
     if obj is None:
-        raise _ResolveError(ref, "doesn't exist")
+        raise _ResolveError(ref, "not found")
     return obj
 
 
@@ -270,5 +273,5 @@ def _parse_spec(ref: ResourceRef, parse: Callable[[], T]) -> T:
         return parse()
     except ValidationError as error:
         raise _ResolveError(
-            ref, f"has a spec that this release can't read: {format_validation_error(error)}"
+            ref, f"has a spec that this release cannot parse: {format_validation_error(error)}"
         ) from error

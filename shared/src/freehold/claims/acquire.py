@@ -126,7 +126,7 @@ async def acquire(
         with suppress(Conflict, NotFound):
             if outcome := await _acquire_existing(store, existing, requested, dry_run=dry_run):
                 return outcome
-    return HolderUnknown(existing, "its claim kept changing")
+    return HolderUnknown(existing, "the claim was modified concurrently on every attempt")
 
 
 async def acquire_all(
@@ -218,7 +218,7 @@ async def _acquire_existing(
                     else ClaimConflict(existing)
                 )
             case Liveness.UNKNOWN:
-                return HolderUnknown(existing, f"it isn't known whether {existing.spec.holder} still stands for it")
+                return HolderUnknown(existing, f"cannot determine whether {existing.spec.holder} still manages it")
     if not dry_run:
         if differs_in_spelling(existing.spec, requested.spec):
             # Without delete permission, take it as is. Controllers have that permission and acquire again before

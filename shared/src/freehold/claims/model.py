@@ -93,7 +93,7 @@ class OwnershipProof(Model):
     """Proof of ownership. Without it, the object is never altered or dropped."""
 
     origin: Literal["created", "adopted"]
-    """Whether Freehold created the object or adopted an existing one."""
+    """Origin of the ownership: Freehold either created the object or adopted an existing one."""
     created_on: datetime
     """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name."""
     role: str
@@ -238,7 +238,7 @@ CLAIM = Resource(
     rules=(
         Rule(
             "self.identity == oldSelf.identity",
-            "identity can't be changed: a claim is named by its hash, so another object has another claim",
+            "identity is immutable, because its hash is the name of the Claim",
             "identity",
         ),
     ),

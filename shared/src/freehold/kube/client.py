@@ -99,7 +99,7 @@ class KubeClient(Transport):
         """
         metadata = body["metadata"]
         if not metadata.get("resourceVersion"):
-            raise ValueError("a replacement needs the resourceVersion that was read")
+            raise ValueError("metadata.resourceVersion is required to replace an object")
         query = {"fieldManager": field_manager}
         return Object(
             await self._call("PUT", path, metadata.get("namespace"), metadata["name"], query=query, body=body)

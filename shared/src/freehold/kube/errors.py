@@ -115,7 +115,7 @@ def error_from_response(status: int, body: bytes, retry_after: str | None = None
 
 def connection_error(cause: Exception, *, unsent: bool = False) -> Unavailable:
     """Return the exception for a request without a response. `unsent` means that it never reached the server."""
-    error = Unavailable(0, "", f"the API server could not be reached: {str(cause) or type(cause).__name__}")
+    error = Unavailable(0, "", f"cannot reach the API server: {str(cause) or type(cause).__name__}")
     error.unsent = unsent
     return error
 

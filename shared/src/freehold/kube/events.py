@@ -132,7 +132,7 @@ class EventRecorder:
                 await self._write(event)
             except ApiError as error:
                 _DROPPED.inc()
-                _log.log(_log_level(error), "an event could not be written: %s", error)
+                _log.log(_log_level(error), "cannot write an Event: %s", error)
             finally:
                 self._queue.task_done()
 

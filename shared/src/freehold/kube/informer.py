@@ -80,7 +80,7 @@ _LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
 
 WATCH_FAILURES = Counter(
     "freehold_watch_failures",
-    "Lists and watches that failed, by resource type and status (0: no answer).",
+    "Failed list and watch requests, by resource type and HTTP status (0 if there was no response).",
     ["resource", "status"],
     registry=REGISTRY,
 )
@@ -208,7 +208,7 @@ class Reflector:
             return error.retry_after or 0.0
         except Exception:
             # A bug triggered by the objects of one type must not stop the other reflectors.
-            _log.exception("the watch of %s failed unexpectedly", self.path.plural)
+            _log.exception("watch of %s failed unexpectedly", self.path.plural)
             self._version = None
         return 0.0
 
@@ -293,7 +293,7 @@ class Reflector:
             self._on_change(before, after)
         except Exception:
             changed = after or before
-            _log.exception("handling a change of %s failed", changed.key if changed else self.path.plural)
+            _log.exception("failed to handle a change of %s", changed.key if changed else self.path.plural)
 
     def _record_failure(self, error: ApiError) -> None:
         WATCH_FAILURES.labels(self.path.plural, error.status).inc()
@@ -305,7 +305,7 @@ class Reflector:
         self.started.set()
         self.attempted.set()
         if is_new:
-            _log.warning("%s can't be watched: %s", self.path.plural, error)
+            _log.warning("cannot watch %s: %s", self.path.plural, error)
             if self._on_failure is not None:
                 self._on_failure(error)
 
@@ -313,7 +313,7 @@ class Reflector:
         if self.failure is None:
             return
         self.failure = None
-        _log.info("%s can be watched again", self.path.plural)
+        _log.info("watch of %s recovered", self.path.plural)
         if self._on_failure is not None:
             self._on_failure(None)
 

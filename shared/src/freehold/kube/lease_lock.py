@@ -77,7 +77,7 @@ class LeaseLock:
             try:
                 await self.delete_unused()
             except ApiError as error:
-                _log.info("old Leases can't be looked for now: %s", error)
+                _log.info("cannot delete unused Leases: %s", error)
             await asyncio.sleep(UNUSED_LEASE_TTL.total_seconds())
 
     async def delete_unused(self) -> None:
@@ -118,8 +118,8 @@ class LeaseLock:
                         await self._write(name, lease, "", annotation)
                         return
         except (ApiError, TimeoutError) as error:
-            reason = str(error) or "no answer in time"
-            _log.warning("Lease %s can't be given back, and ends by itself: %s", _lease_name(name), reason)
+            reason = str(error) or "timed out"
+            _log.warning("cannot release Lease %s, which will expire instead: %s", _lease_name(name), reason)
 
     async def _read(self, name: str) -> Object | None:
         return await live_getter(self._kube)(LEASES, self._namespace, _lease_name(name))

@@ -78,25 +78,27 @@ _log = logging.getLogger(__name__)
 class Endpoints:
     """Command-line options for the health and metrics endpoints of every process."""
 
-    health_port: Annotated[int, typer.Option(help="Port of /healthz and /readyz.")] = 8080
-    metrics_port: Annotated[int | None, typer.Option(help="Port of /metrics; by default the health port.")] = None
+    health_port: Annotated[int, typer.Option(help="Port for /healthz and /readyz.")] = 8080
+    metrics_port: Annotated[int | None, typer.Option(help="Port for /metrics. Defaults to the health port.")] = None
     metrics_certificates: Annotated[
         Path | None,
-        typer.Option(exists=True, file_okay=False, help="Folder of tls.crt and tls.key, to serve /metrics over TLS."),
+        typer.Option(
+            exists=True, file_okay=False, help="Directory with tls.crt and tls.key. Serves /metrics over TLS."
+        ),
     ] = None
     metrics_authentication: Annotated[
         bool,
-        typer.Option("--metrics-authentication", help="Demand a bearer token whose user may get the URL /metrics."),
+        typer.Option("--metrics-authentication", help="Require a bearer token that is authorized to get /metrics."),
     ] = False
-    bind_address: Annotated[str | None, typer.Option(help="IP address that all ports listen on; by default all.")] = (
-        None
-    )
+    bind_address: Annotated[str | None, typer.Option(help="IP address to listen on. Defaults to all addresses.")] = None
 
     def __post_init__(self) -> None:
         if self.metrics_port == self.health_port:
-            raise typer.BadParameter(f"--metrics-port is the health port, {self.health_port}: choose another, or none")
+            raise typer.BadParameter(
+                f"--metrics-port must differ from the health port {self.health_port}, or be omitted"
+            )
         if self.metrics_certificates and self.metrics_port is None:
-            raise typer.BadParameter("--metrics-certificates needs --metrics-port: probes are served without TLS")
+            raise typer.BadParameter("--metrics-certificates requires --metrics-port, because probes do not use TLS")
 
 
 @asynccontextmanager
@@ -154,12 +156,14 @@ def _authenticated_metrics_handler(kube: KubeClient) -> Handler:
                 subject = await authenticate_token(kube, token) if has_token else None
                 allowed = subject and await is_authorized(kube, subject, verb="get", path=METRICS_PATH)
         except ApiError as error:
-            _log.warning("it can't be told who asks for metrics: %s", error)
+            _log.warning("cannot authenticate a metrics request: %s", error)
             return web.Response(status=503, text="the API server could not review the token\n")
         if subject is None:
-            return web.Response(status=401, text="send a valid bearer token\n", headers={"WWW-Authenticate": "Bearer"})
+            return web.Response(
+                status=401, text="a valid bearer token is required\n", headers={"WWW-Authenticate": "Bearer"}
+            )
         if not allowed:
-            return web.Response(status=403, text=f"{subject['user']} may not get the non-resource URL {METRICS_PATH}\n")
+            return web.Response(status=403, text=f"{subject['user']} cannot get the non-resource URL {METRICS_PATH}\n")
         return await _serve_metrics(request)
 
     return handle

@@ -77,7 +77,7 @@ class KeepAliveConnector(aiohttp.TCPConnector):
         self._opened: WeakSet[socket.socket] = WeakSet()
 
     async def close(self, *, abort_ssl: bool = False) -> None:
-        """Also close sockets that aiohttp has abandoned. A canceled watch would wait for TLS shutdown past loop exit."""
+        """Also close sockets that aiohttp abandoned. A canceled watch would wait for TLS shutdown past loop exit."""
         await super().close(abort_ssl=abort_ssl)
         for each in self._opened:
             with suppress(OSError):
@@ -174,13 +174,13 @@ MAX_RETRY_WAIT_SECONDS = 30.0
 
 _REQUESTS = Counter(
     "freehold_kubernetes_requests",
-    "Requests to the API server by method, resource type and status (0: no answer).",
+    "Requests to the API server, by method, resource type and HTTP status (0 if there was no response).",
     ["method", "resource", "status"],
     registry=REGISTRY,
 )
 _WARNINGS = Counter(
     "freehold_kubernetes_warnings",
-    "Warnings of the API server, for example of a field that its schema doesn't know.",
+    "Warnings returned by the API server, such as for unknown fields, by resource type.",
     ["resource"],
     registry=REGISTRY,
 )
@@ -243,7 +243,7 @@ class Transport:
         async def load(configuration: Configuration) -> None:
             if not _kubeconfig_exists(path):
                 # The library would only log this and then fail with a misleading error about an empty configuration.
-                raise ConfigException(f"there is no kubeconfig {path}")
+                raise ConfigException(f"kubeconfig {path} not found")
             await load_kube_config(str(path), context=context, client_configuration=configuration, persist_config=False)
 
         return cls(load)
@@ -269,7 +269,7 @@ class Transport:
             RuntimeError: No response has been received yet.
         """
         if self._server_date is None:
-            raise RuntimeError("the API server's time is known only after its first answer")
+            raise RuntimeError("the API server's time is unknown before its first response")
         elapsed = timedelta(seconds=time.monotonic() - self._server_date_at)
         return parsedate_to_datetime(self._server_date).astimezone(UTC) + elapsed
 
@@ -329,7 +329,7 @@ class Transport:
                     raise error_from_response(status, await response.read(), response.headers.get("Retry-After"))
                 yield response
         except orjson.JSONDecodeError as error:
-            raise Unavailable(0, "", f"the answer is torn, or not the API server's (a proxy's?): {error}") from error
+            raise Unavailable(0, "", f"invalid JSON response, possibly truncated or from a proxy: {error}") from error
         except aiohttp.ClientConnectorError as error:
             raise connection_error(error, unsent=True) from error
         except (aiohttp.ClientError, TimeoutError) as error:
@@ -391,7 +391,7 @@ class Transport:
             self._server_date, self._server_date_at = date, time.monotonic()
         for warning in response.headers.getall("Warning", ()):
             _WARNINGS.labels(path.plural).inc()
-            _log.warning("the API server warns about %s: %s", path.plural, warning)
+            _log.warning("API server warning for %s: %s", path.plural, warning)
 
 
 def _kubeconfig_exists(kubeconfig: str | Path) -> bool:
@@ -419,7 +419,7 @@ def build_url(path: ResourceType, namespace: str | None, *names: str | None) -> 
     """
     for name in (namespace, *names):
         if name and ("/" in name or name in (".", "..")):
-            raise NotFound(404, "NotFound", f"nothing can be named {name!r}")
+            raise NotFound(404, "NotFound", f"invalid object name {name!r}")
     root = ("apis", path.group, path.version) if path.group else ("api", path.version)
     scope = ("namespaces", namespace) if path.namespaced and namespace else ()
     return "/" + "/".join(quote(part, safe="") for part in (*root, *scope, path.plural, *names) if part)

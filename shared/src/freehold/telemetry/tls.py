@@ -68,7 +68,7 @@ class ServingCertificate:
             self._last_error = str(error)
         else:
             self._last_error = ""
-            _log.info("a new certificate is served")
+            _log.info("reloaded the TLS certificate")
 
     def _select_context(
         self, connection: ssl.SSLSocket | ssl.SSLObject, _name: str | None, _context: ssl.SSLContext
@@ -80,7 +80,7 @@ class ServingCertificate:
         self.expiry = leaf.not_valid_after_utc
 
     def _report_rejected(self, error: CertificateError) -> None:
-        _log.error("the new certificate is not used, the old one is still served: %s", error)
+        _log.error("rejected the new TLS certificate and kept the current one: %s", error)
 
     def _read(self) -> tuple[bytes, ...]:
         try:
@@ -102,4 +102,6 @@ class ServingCertificate:
 def _check_validity(leaf: x509.Certificate, now: datetime) -> None:
     if not leaf.not_valid_before_utc <= now <= leaf.not_valid_after_utc:
         begin, end = leaf.not_valid_before_utc, leaf.not_valid_after_utc
-        raise CertificateError(f"it is valid from {begin:%Y-%m-%d %H:%M:%S} to {end:%Y-%m-%d %H:%M:%S} UTC alone")
+        raise CertificateError(
+            f"certificate is valid only from {begin:%Y-%m-%d %H:%M:%S} to {end:%Y-%m-%d %H:%M:%S} UTC"
+        )

@@ -67,7 +67,7 @@ def export_spans(service: str) -> Iterator[None]:
         from opentelemetry.sdk.trace import TracerProvider  # noqa: PLC0415
         from opentelemetry.sdk.trace.export import BatchSpanProcessor  # noqa: PLC0415
     except ImportError:
-        _log.warning("no traces are sent to what the environment names: install the extra freehold[tracing]")
+        _log.warning("tracing is configured but its packages are missing; install freehold[tracing]")
         yield
         return
     os.environ.setdefault("OTEL_SERVICE_NAME", service)

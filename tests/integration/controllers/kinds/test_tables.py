@@ -164,13 +164,13 @@ def test_policies_are_attached_corrected_and_detached(orders: OrdersTable) -> No
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"databaseRef": {"name": "d"}}, "set exactly one of databaseRef and databaseName"),
-        ({"schemaName": None}, "set exactly one of schemaRef and schemaName"),
+        ({"databaseRef": {"name": "d"}}, "exactly one of databaseRef and databaseName"),
+        ({"schemaName": None}, "exactly one of schemaRef and schemaName"),
         ({"columns": []}, "should have at least 1 items"),
         ({"columns": [ID, ID]}, "Duplicate value"),
-        ({"columns": [{**ID, "default": "1", "identity": {}}]}, "set at most one of default"),
+        ({"columns": [{**ID, "default": "1", "identity": {}}]}, "at most one of default"),
         ({"columns": [{**ID, "identity": {"increment": 0}}]}, "increment must not be 0"),
-        ({"columns": [{**ID, "maskingPolicy": {}}]}, "set exactly one of policy and policyRef"),
+        ({"columns": [{**ID, "maskingPolicy": {}}]}, "exactly one of policy and policyRef"),
         ({"transient": True, "dataRetentionTimeInDays": 2}, "keeps at most 1 day"),
         ({"constraints": [KEY, {**KEY, "name": "L"}]}, "at most one primary key"),
         ({"constraints": [{**KEY, "type": "ForeignKey"}]}, "foreignKey is required for type ForeignKey"),

@@ -275,7 +275,7 @@ rejections:
     - ^GrantPrivilegesToAccountRole PrivilegedRoleNotAllowed. (IMPERSONATE|MODIFY PROGRAMMATIC [A-Z ]+) ON USER,
   the referenced object is in the other schema:
     - ^StreamOnTable .* Table 'SALES."RAW it's
-    - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to one beside it)
+    - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
     - it could be redefined in place if the manifest said (volatility|nullInputBehavior|isAggregate|memoizable)
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'

@@ -20,12 +20,12 @@ def test_subfields_of_unsupported_field_are_omitted() -> None:
     [
         ("Warehouse", "comment", "UNSET"),
         ("Warehouse", "autoSuspend", "SET to 600"),
-        ("Warehouse", "warehouseSize", "stays as it is"),
-        ("MaskingPolicy", "body", "stays as it is"),
+        ("Warehouse", "warehouseSize", "value is kept"),
+        ("MaskingPolicy", "body", "value is kept"),
         ("Table", "constraints", "needs `freehold.dev/force-new`"),
         ("ResourceMonitor", "endTimestamp", "SET to NULL"),
-        ("Sequence", "comment", "SET to an empty text"),
-        ("Share", "accounts", "own statement"),
+        ("Sequence", "comment", "SET to an empty string"),
+        ("Share", "accounts", "dedicated statement"),
         ("FunctionSQL", "body", "CREATE OR ALTER"),
     ],
 )

@@ -34,7 +34,7 @@ def claim(kind: str = "Table") -> Claim:
     [
         (conflict_message, "is owned by"),
         (holder_unknown_message, "is claimed by"),
-        (transfer_pending_message, "comes over from"),
+        (transfer_pending_message, "will be transferred from"),
     ],
 )
 def test_message_names_object_and_reveals_owner_by_detail_level(
@@ -62,5 +62,5 @@ def test_transfer_is_not_suggested_for_other_kind() -> None:
 @pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])
 def test_hidden_owner_message_refers_to_administrator(detail: OwnerDetail) -> None:
     message = conflict_message(claim(), holder("b", "mine"), detail)
-    assert "choose another name, or ask who runs Freehold" in message
+    assert "Choose another name, or ask your Freehold administrator" in message
     assert "secret-team" not in message

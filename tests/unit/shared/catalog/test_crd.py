@@ -77,11 +77,11 @@ def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
 def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
     assert fields["tags"]["description"].startswith("Not supported: ")
-    assert fields["name"]["description"].endswith("Can't be changed.")
-    force_new_note = "the annotation freehold.dev/force-new: the object is dropped and created again."
-    assert fields["transient"]["description"].endswith(f"A change needs {force_new_note}")
+    assert fields["name"]["description"].endswith("Immutable.")
+    force_new_note = "the freehold.dev/force-new annotation, which drops and recreates the object."
+    assert fields["transient"]["description"].endswith(f"Changing it requires {force_new_note}")
     sizes = _schema(KINDS["Warehouse"].resource)["properties"]["spec"]["properties"]
-    assert sizes["warehouseType"]["description"].endswith(f"Some changes need {force_new_note}")
+    assert sizes["warehouseType"]["description"].endswith(f"Some changes require {force_new_note}")
     assert "change" not in sizes["comment"]["description"]
 
 

@@ -68,11 +68,11 @@ async def test_unverified_account_gives_no_identity(kube: MemoryKube) -> None:
 @pytest.mark.parametrize(
     ("spec", "missing"),
     [
-        ({"databaseName": "D", "providerRef": {"name": "x"}}, "ProviderConfig a/x in spec.providerRef doesn't exist"),
-        ({"databaseRef": {"name": "x", "namespace": "b"}}, "Database b/x in spec.databaseRef doesn't exist"),
+        ({"databaseName": "D", "providerRef": {"name": "x"}}, "ProviderConfig a/x in spec.providerRef not found"),
+        ({"databaseRef": {"name": "x", "namespace": "b"}}, "Database b/x in spec.databaseRef not found"),
         (
             {"databaseRef": {"name": "odd"}},
-            "Database a/odd in spec.databaseRef has a spec that this release can't read",
+            "Database a/odd in spec.databaseRef has a spec that this release cannot parse",
         ),
     ],
 )
@@ -135,7 +135,7 @@ async def test_reference_chain_across_namespaces_resolves_from_specs_only(kube: 
 async def test_referenced_schema_must_be_in_specified_database(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "b", spec={"name": "S", "databaseName": "D"})
     assert await names(kube, stub_kinds.TABLE, name="T", schemaRef={"name": "s"}, databaseName="D") == ['"D"."S"."T"']
-    with pytest.raises(InvalidName, match=r"Schema b/s in spec\.schemaRef lies in database 'D', and not in 'E'"):
+    with pytest.raises(InvalidName, match=r"Schema b/s in spec\.schemaRef is in database 'D', but the spec names database 'E'"):
         await names(kube, stub_kinds.TABLE, name="T", schemaRef={"name": "s"}, databaseName="E")
 
 

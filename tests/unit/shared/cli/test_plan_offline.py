@@ -69,7 +69,7 @@ def test_plan_reports_invalid_and_unsupported_fields(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, bad)])
     assert result.exit_code == 1
     assert "spec.logLevel: Input should be 'TRACE'" in result.stderr
-    assert "spec.tags: declare a TagAssociation" in result.stderr
+    assert "spec.tags: create a TagAssociation" in result.stderr
 
 
 def test_kinds_lists_every_kind() -> None:
@@ -93,7 +93,7 @@ def test_plan_includes_post_create_statements(tmp_path: Path) -> None:
         ("{kind: Database, metadata: {name: d}, spec: {name: D, nme: E}}", "spec.nme: unknown field", 1),
         (
             INVALID_TYPE_MANIFEST,
-            "spec.columns[0].type: not a data type: 'NUMBER(9,1'",
+            "spec.columns[0].type: invalid data type 'NUMBER(9,1'",
             1,
         ),
     ],

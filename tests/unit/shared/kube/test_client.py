@@ -233,7 +233,7 @@ async def test_requests_go_through_the_proxy(script: Script) -> None:
 
 async def test_missing_kubeconfig_raises_without_logging(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     missing = f"{tmp_path / 'a'}{os.pathsep}{tmp_path / 'b'}"
-    with pytest.raises(ConfigException, match=re.escape(f"there is no kubeconfig {missing}")):
+    with pytest.raises(ConfigException, match=re.escape(f"kubeconfig {missing} not found")):
         async with KubeClient.from_kubeconfig(missing):
             pass
     assert not caplog.records

@@ -93,7 +93,7 @@ class BulkGrant:
         arguments = observation.parse_argument_types(row) if is_routine else None
         is_direct_child = self.type.scope is SecurableScope.DATABASE or len(self.container) > 1
         if (is_routine and arguments is None) or not (is_direct_child or row.get("schema_name")):
-            raise InvalidName(f"{self.query} doesn't tell the full name of {name!r}: name each object")
+            raise InvalidName(f"{self.query} does not return the full name of {name!r}; grant on each object instead")
         if is_direct_child:
             return Name((*self.container, name), arguments)
         # SHOW quotes the schema name, where needed, only for functions and procedures.

@@ -260,7 +260,7 @@ class AlterOptions(Part, Generic[S_contra]):
 
     Attributes:
         separator: Separates the assignments after SET.
-        create_or_alter: CREATE OR ALTER exists, and resets only properties and parameters that a deep observation reads.
+        create_or_alter: CREATE OR ALTER exists and resets only properties and parameters that a deep observation reads.
             This is not true of tables, where it also drops columns.
         only: The only fields that can be altered. Changing another one requires recreation. None means no limit.
         set_together: For a field, the fields that are sent with it whenever it changes, if the spec sets them.
@@ -309,7 +309,7 @@ class DropBlocker:
     query: Callable[[Target], Sql]
     is_blocking: Callable[[Row], bool] = lambda _row: True
     name: Callable[[Row], str] = _qualified_name
-    remedy: str = "nobody declares it, so move it away"
+    remedy: str = "move or drop the unmanaged objects first"
     enforced_by_snowflake: bool = False
     complete: bool = False
     forceable: bool = True

@@ -114,7 +114,7 @@ class _NumberParameter(Number):
         try:
             return int(value)
         except ValueError:
-            raise ValueError(f"{value!r} is no whole number") from None
+            raise ValueError(f"{value!r} is not an integer") from None
 
 
 class _BooleanParameter(Boolean):
@@ -129,7 +129,7 @@ class _BooleanParameter(Boolean):
         try:
             return self._VALUES[str(value).lower()]
         except KeyError:
-            raise ValueError(f"{value!r} is neither true nor false") from None
+            raise ValueError(f"{value!r} must be true or false") from None
 
     def render(self, value: Any) -> Sql:
         return super().render(self.canonical(value))
@@ -212,7 +212,7 @@ def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ")
     def check(values: Mapping[str, str]) -> None:
         for key, value in values.items():
             if key not in members:
-                raise ValueError(f"{key!r} is no parameter that can be set here; names are in upper case")
+                raise ValueError(f"unsupported parameter {key!r}; names must be uppercase")
             try:
                 codecs[key].canonical(value)
             except ValueError as error:
@@ -226,7 +226,7 @@ def known_parameters_rule(field: str, codecs: Iterable[str]) -> Rule:
     """Return a CEL rule that restricts the map `field` (its manifest name) to the given parameter names."""
     return Rule(
         f"!has(self.{field}) || self.{field}.all(key, key in {sorted(codecs)})",
-        f"{field} holds what is no parameter that can be set here; names are in upper case",
+        f"{field} contains an unsupported parameter; names must be uppercase",
         field,
     )
 

@@ -280,4 +280,4 @@ TagValues = dict[Annotated[str, Names("TAG", "use", split)], Text]
 
 def tags() -> Any:
     """Declare the unsupported `tags` field. Tag values are managed by TagAssociation."""
-    return unsupported("declare a TagAssociation for each tag value, so that each has one owner")
+    return unsupported("create a TagAssociation for each tag value instead")

@@ -299,7 +299,7 @@ class Kind(ABC):
     def unreadable_reason(self, row: Row) -> str:
         """Return a message if the row is blank because the role cannot read the object, or an empty string."""
         blank = any(row.get(column) in (None, "") for column in self.show.required_columns)
-        return f"SHOW leaves {' and '.join(sorted(self.show.required_columns))} blank" if blank else ""
+        return f"SHOW returned no value for {' and '.join(sorted(self.show.required_columns))}" if blank else ""
 
     @cached_property
     def query_names(self) -> frozenset[str]:
@@ -554,7 +554,10 @@ class ObjectKind(_TypedKind[S]):
         if f"operate on {self.scope.name.lower()} " not in message:
             return ""
         if self.create_privilege is None:
-            return f"Only {self.type.creator_role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
+            return (
+                f"Only {self.type.creator_role} can create it. "
+                "Set spec.useRole to that role and add it to the ProviderConfig's allowedRoles."
+            )
         return f"Run GRANT {self.create_privilege} ON {self._container(target)} TO ROLE {sql.identifier(role)}."
 
 
@@ -616,7 +619,7 @@ class BindingKind(_TypedKind[S]):
     def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
         binding = self.statements.unbind_target(_binding(target), row) if row else _binding(target)
         if (statement := self.statements.unbind(binding, force)) is None:
-            raise ValueError(f"nothing empties {binding}")
+            raise ValueError(f"{binding} cannot be unbound")
         return statement
 
     def can_drop(self, target: Target, /) -> bool:

@@ -71,7 +71,7 @@ class Observation:
         """Creation time of this object instance. A different value means that the object was replaced."""
         value = self.row["created_on"]
         if not isinstance(value, datetime):
-            raise TypeError(f"created_on is {value!r}, a timestamp was expected")
+            raise TypeError(f"created_on must be a timestamp, got {value!r}")
         return value
 
     @property

@@ -188,9 +188,7 @@ class ItemDiff:
     causes: tuple[str, ...] = ()
 
 
-FOREIGN_VALUE_REMEDY = (
-    "another resource, or a person, has set that, and it stays: declare it, or have it taken off first"
-)
+FOREIGN_VALUE_REMEDY = "the current value was set by another resource or user; declare that value, or unset it first"
 """Remedy for a shared field whose current value was not applied by this resource."""
 
 DiffFunction = Callable[[Any, Any, Collection[str]], Iterable[ItemDiff]]
@@ -401,7 +399,7 @@ def _format_value(value: object) -> str:
     if isinstance(value, tuple | frozenset):
         return "[" + ", ".join(sorted(map(_format_value, value))) + "]"
     if value is None or value is UNKNOWN:
-        return "not set" if value is None else "not known"
+        return "not set" if value is None else "unknown"
     return orjson.dumps(value, default=str, option=orjson.OPT_PASSTHROUGH_DATACLASS).decode()
 
 

@@ -56,13 +56,13 @@ def resolve_container(
         if depth == Scope.SCHEMA.value - 1 and (spec.database_name or spec.database_ref):  # type: ignore[attr-defined]
             database = yield from resolve_container(spec, namespace, kinds, depth=depth - 1)
             if parts[:-1] != database:
-                raise InvalidName(f"{ref} lies in database {parts[0]!r}, and not in {database[0]!r} as the spec says")
+                raise InvalidName(f"{ref} is in database {parts[0]!r}, but the spec names database {database[0]!r}")
         return parts
     outer = yield from resolve_container(spec, namespace, kinds, depth=depth - 1)
     name = getattr(spec, f"{container_type}_name")
     if name is None:
         # A stored resource may predate the CRD rule that requires one of the two.
-        raise InvalidName(f"spec says neither {container_type}Name nor {container_type}Ref")
+        raise InvalidName(f"one of {container_type}Name and {container_type}Ref must be set")
     return (*outer, validate_name(str(name)))
 
 
@@ -100,7 +100,7 @@ def resolve_field(
     raw = getattr(spec, attribute)
     if raw is None:
         # A stored resource may predate the CRD rule that requires one of the two.
-        raise InvalidName(f"spec says neither {path}{field.name.removesuffix('Ref')} nor {path}{field.name}")
+        raise InvalidName(f"one of {path}{field.name.removesuffix('Ref')} and {path}{field.name} must be set")
     if not (field.property.reference and field.property.reference.qualified):
         return (validate_name(raw),)
     (name_field,) = (each for each in spec_fields(type(spec)) if each.attribute == attribute)

@@ -25,8 +25,8 @@ class ManagementPolicies(Model):
     it.
     """
     missing_policy: Literal["Stop", "Recreate"] | None = None
-    """Action to take if the object no longer exists. Defaults to Stop for objects that hold data and to Recreate for
-    all others.
+    """Action to take if the object no longer exists. Stop reports an error. Recreate creates a new, empty object.
+    Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate otherwise.
     """
     observe_only: bool = False
     """If true, the object is only observed. It is never claimed, created, altered or dropped."""
@@ -46,8 +46,9 @@ class SnowflakeSpec(Model):
     role.
     """
     deletion_policy: Literal["Delete", "Orphan"] | None = None
-    """Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted object that holds
-    data is dropped only if Delete is set explicitly.
+    """Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps it. Defaults to the
+    ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is dropped only if Delete is set
+    explicitly.
     """
     paused: bool = False
     """If true, no statements are sent to Snowflake, including DROP."""

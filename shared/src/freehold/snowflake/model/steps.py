@@ -65,7 +65,7 @@ class FieldDiff(ItemDiff):
         if self.message:
             return f"{self.name} {self.message}"
         format_value = self.field.property.format_value
-        expectation = "to be reset" if self.reset else f"should be {format_value(self.desired)}"
+        expectation = "should be reset" if self.reset else f"should be {format_value(self.desired)}"
         return f"{self.name} is {format_value(self.observed)}, {expectation}"
 
     @property
@@ -79,5 +79,5 @@ class FieldDiff(ItemDiff):
         if self.message:
             return f"{self.name} was {'dropped' if self.reset else 'added'}"
         format_value = self.field.property.format_value
-        outcome = "reset now" if self.reset else f"{format_value(self.desired)} now"
-        return f"{self.name} was {format_value(self.observed)}, is {outcome}"
+        outcome = "reset" if self.reset else format_value(self.desired)
+        return f"{self.name} was {format_value(self.observed)}, is now {outcome}"

@@ -52,12 +52,10 @@ class WorkloadIdentity(Model):
 
     provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
     """Issuer of the token. Only OIDC is supported."""
-    token_file_path: Text | None = unsupported("where the token is, the chart says alone: remove the field")
+    token_file_path: Text | None = unsupported("the chart sets the token path; remove this field")
     """Path of the token file."""
-    audience: Text | None = unsupported("the chart's workloadIdentity.audience says it: remove the field")
+    audience: Text | None = unsupported("use the chart value workloadIdentity.audience instead")
     """Audience of the token."""
-    entra_resource: Text | None = unsupported("it goes with provider Azure: remove the field")
-    """Microsoft Entra resource ID of the token. Azure only."""
 
 
 class Proxy(Model):
@@ -88,7 +86,7 @@ def secret_name(spec: Mapping[str, Any]) -> str:
 def _required_for(field: str, types: Sequence[str], remedy: str) -> Rule:
     return Rule(
         f"!(self.authenticationType in {[*types]}) || has(self.{field})",
-        f"authenticationType {' and '.join(types)} must have {field}: {remedy}",
+        f"{field} is required when authenticationType is {' or '.join(types)}; {remedy}",
         field,
     )
 
@@ -98,7 +96,7 @@ def _allowed_only_for(field: str, types: Sequence[str], part: str = "") -> Rule:
     absent = f"!has(self.{field})" + (f" || !has(self.{path})" if part else "")
     return Rule(
         f"self.authenticationType in {[*types]} || {absent}",
-        f"{path} goes with authenticationType {' or '.join(types)} only: remove it",
+        f"{path} may be set only when authenticationType is {' or '.join(types)}",
         field,
     )
 
@@ -110,7 +108,7 @@ def _same_secret_rules() -> Iterator[Rule]:
         absent = " || ".join(f"!has(self.{each})" for each in (field, first, other, second))
         yield Rule(
             f"{absent} || self.{first}.name == self.{second}.name",
-            f"{first} and {second} must name the same Secret: put all that is secret into one",
+            f"{first} and {second} must name the same Secret",
             other,
         )
 
@@ -120,21 +118,21 @@ _TYPES_WITH_USER = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken")
 _TYPES_WITH_OAUTH_CLIENT = ("OAuthClientCredentials",)
 
 AUTHENTICATION_RULES = (
-    _required_for("credentials", _TYPES_WITH_CREDENTIALS, "name the Secret and the key in it in credentials.secretRef"),
+    _required_for("credentials", _TYPES_WITH_CREDENTIALS, "set credentials.secretRef"),
     _allowed_only_for("credentials", _TYPES_WITH_CREDENTIALS),
     _allowed_only_for("credentials", ("KeyPair",), "passphraseKey"),
-    _required_for("oauth", _TYPES_WITH_OAUTH_CLIENT, "write clientId, clientSecretRef and tokenRequestURL"),
+    _required_for("oauth", _TYPES_WITH_OAUTH_CLIENT, "set clientId, clientSecretRef and tokenRequestURL"),
     _allowed_only_for("oauth", _TYPES_WITH_OAUTH_CLIENT),
     _allowed_only_for("workloadIdentity", ("WorkloadIdentity",)),
     Rule(
         "!has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
-        "NotSupported: this release logs in by workloadIdentity.provider OIDC only",
+        "NotSupported: workloadIdentity.provider must be OIDC",
         "workloadIdentity",
     ),
-    _required_for("user", _TYPES_WITH_USER, "write the login name of the user"),
+    _required_for("user", _TYPES_WITH_USER, "set it to the login name"),
     Rule(
         "self.authenticationType != 'WorkloadIdentity' || !has(self.user)",
-        "WorkloadIdentity logs in as the user that Snowflake has for the token: remove user",
+        "user must not be set when authenticationType is WorkloadIdentity; the token identifies the user",
         "user",
     ),
     *_same_secret_rules(),

@@ -172,11 +172,13 @@ class ProviderConfigSpec(Model):
     deletion: DeletionSettings | None = None
     """Default deletion policy and deletion limits."""
     resync_interval: Duration | None = None
-    """Interval between shallow observations, from 10s to 24h. Defaults to the installation's setting, which is 5m
-    unless changed.
+    """Interval between drift checks that use SHOW only, from 10s to 24h. Defaults to the installation's setting, which
+    is 5m unless changed.
     """
     deep_resync_interval: Duration | None = None
-    """Interval between deep observations, from 1m to 168h. Defaults to 6h."""
+    """Interval between full drift checks, which also read parameters and DESCRIBE output, from 1m to 168h. Defaults to
+    6h.
+    """
     login_timeout_seconds: int | None = Field(default=None, ge=1, le=300)
     """Login timeout in seconds. Defaults to 60. With a shorter timeout, a failed login may not report its cause."""
     request_timeout_seconds: int | None = Field(default=None, ge=1, le=3600)
@@ -246,20 +248,22 @@ PROVIDER_CONFIG = Resource(
         Rule(
             "has(self.account) != (has(self.organizationName) && has(self.accountName)) && "
             "has(self.organizationName) == has(self.accountName)",
-            "set exactly one of account, or organizationName with accountName",
+            "either account or both organizationName and accountName must be set",
         ),
         *authentication.AUTHENTICATION_RULES,
         Rule(
             "!has(self.sessionParameters) || self.sessionParameters.all(name, name.matches('^[A-Z][A-Z0-9_]*$'))",
-            "sessionParameters are written in capital letters: as in LOCK_TIMEOUT",
+            "sessionParameters names must be uppercase, such as LOCK_TIMEOUT",
             "sessionParameters",
         ),
         Rule(
-            f"!has(self.sessionParameters) || !self.sessionParameters.exists(name, name in {sorted(RESERVED_PARAMETERS)})",
-            f"sessionParameters must not set {', '.join(sorted(RESERVED_PARAMETERS))}: Freehold sets them or relies on them",
+            "!has(self.sessionParameters) || "
+            f"!self.sessionParameters.exists(name, name in {sorted(RESERVED_PARAMETERS)})",
+            f"sessionParameters must not set {', '.join(sorted(RESERVED_PARAMETERS))}; "
+            "Freehold sets them or depends on their defaults",
             "sessionParameters",
         ),
-        Rule("!(has(self.host) && has(self.region))", "set host or region, not both", "host"),
+        Rule("!(has(self.host) && has(self.region))", "at most one of host and region may be set", "host"),
         duration_within("resyncInterval", "10s", "24h"),
         duration_within("deepResyncInterval", "1m", "168h"),
     ),
@@ -291,4 +295,4 @@ def confirmation_error(annotations: Mapping[str, str]) -> str | None:
     text = invalid_confirmation(annotations)
     if text is None:
         return None
-    return f"annotation {CONFIRMED_UNTIL} is {text!r}, which is no time and confirms nothing: write it as {EXAMPLE_TIMESTAMP}"
+    return f"annotation {CONFIRMED_UNTIL}: invalid time {text!r}; use RFC 3339, such as {EXAMPLE_TIMESTAMP}"

@@ -31,12 +31,12 @@ def check_host(host: str, port: int, allowed: Iterable[str]) -> str | None:
     name = host.lower().removesuffix(".")
     if not _HOST.fullmatch(name):
         # An invalid name could end in an allowed domain but lead elsewhere: "evil.example/.snowflakecomputing.com".
-        return f"{host!r} is no host name or IP address"
+        return f"{host!r} is not a valid host name or IP address"
     if any(_matches_entry(name, port, entry.strip().lower()) for entry in allowed):
         return None
     return (
-        f"host {name}:{port} is not one that this installation of Freehold connects to: "
-        "ask who runs it to add the host to allowedHosts"
+        f"host {name}:{port} is not allowed in this installation; "
+        "ask your Freehold administrator to add it to allowedHosts"
     )
 
 
@@ -94,8 +94,8 @@ def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -
     if spec.authentication_type == "WorkloadIdentity" and namespace not in policy.workload_identity_namespaces:
         return LoginDenial(
             "WorkloadIdentityNotAllowed",
-            f"spec.authenticationType: namespace {namespace} may not log in by the workload identity of this "
-            "installation of Freehold: use a Secret of your own, or ask who runs it to add the namespace to "
+            f"spec.authenticationType: namespace {namespace} is not allowed to use the workload identity of this "
+            "installation; use a Secret, or ask your Freehold administrator to add the namespace to "
             "workloadIdentity.namespaces",
         )
     for field, name, port in _destinations(spec):

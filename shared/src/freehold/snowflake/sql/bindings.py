@@ -131,7 +131,7 @@ class ParsedGrant:
         match self.securable:
             case (str(keywords), Name() as name):
                 return keywords, name
-        raise ValueError(f"not on an object: {self}")
+        raise ValueError(f"not a grant on an object: {self}")
 
 
 def parse_grant(binding: Binding) -> ParsedGrant:
@@ -144,7 +144,7 @@ def parse_grant(binding: Binding) -> ParsedGrant:
             privilege, _, rest = first.partition(" ON ")
             keywords, _, to = rest.rpartition(" TO ")
             return ParsedGrant(privilege, (keywords,), to, grantee)
-    raise ValueError(f"not the grant of a privilege: {binding}")
+    raise ValueError(f"not a privilege grant: {binding}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,17 +167,17 @@ def parse_assignment(binding: Binding) -> ParsedAssignment:
     match binding.elements:
         case (str(role_type), Name() as role, str(keywords), Name() as grantee):
             return ParsedAssignment(role_type, role, keywords.removeprefix("TO "), grantee)
-    raise ValueError(f"not the assignment of a role: {binding}")
+    raise ValueError(f"not a role assignment: {binding}")
 
 
 def to_revoke_syntax(binding: Binding) -> Binding:
     """Convert a grant or assignment to REVOKE syntax: `SELECT ON TABLE "T" FROM ROLE "R"`."""
     *before, keywords, grantee = binding.elements
     if not isinstance(keywords, str):
-        raise TypeError(f"not a slot that ends with a grantee: {binding}")
+        raise TypeError(f"binding does not end with a grantee: {binding}")
     left, to, right = keywords.rpartition("TO ")
     if not to:
-        raise ValueError(f"not a slot that gives somebody something: {binding}")
+        raise ValueError(f"not a grant or role assignment: {binding}")
     return Binding((*before, f"{left}FROM {right}", grantee))
 
 
@@ -210,7 +210,7 @@ def parse_attachment_target(binding: Binding) -> AttachmentTarget:
         return AttachmentTarget(_trailing_type(before[-2]), before[-1], name.parts[0])
     if isinstance(keywords, str) and isinstance(name, Name):
         return AttachmentTarget(_trailing_type(keywords), name)
-    raise ValueError(f"not something that is set on something else: {binding}")
+    raise ValueError(f"not a policy attachment or tag value: {binding}")
 
 
 def _trailing_type(keywords: str) -> str:
@@ -224,7 +224,7 @@ def parse_tag(binding: Binding) -> Name:
     match binding.elements:
         case ("TAG", Name() as name, *_):
             return name
-    raise ValueError(f"not the value of a tag: {binding}")
+    raise ValueError(f"not a tag value: {binding}")
 
 
 def column(relation: BindingPart, name: str) -> BindingPart:
@@ -284,5 +284,5 @@ def _normalize_keywords(text: str) -> str:
     """Convert keywords to uppercase with single spaces. Raises InvalidName if they are empty or contain a connector."""
     keywords = text.upper().split()
     if not keywords or not _CONNECTORS.isdisjoint(keywords):
-        raise InvalidName(f"not a privilege or type of object: {text!r}")
+        raise InvalidName(f"invalid privilege or object type {text!r}")
     return " ".join(keywords)

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-_TOKEN = re.compile(r"""\s*(?:(?P<word>[A-Za-z_][A-Za-z0-9_$]*|"(?:[^"]|"")+"|'[^']*'|[0-9]+)|(?P<mark>[(),]))""")
+_TOKEN = re.compile(r"""\s*(?:(?P<word>[A-Za-z_][A-Za-z0-9_$]*|"(?:[^"]|"")+"|'[^']*'|[0-9]+)|(?P<sign>[(),]))""")
 _WORD = re.compile(r"[A-Z_][A-Z0-9_$]*")
 _KEY = re.compile(r'[A-Za-z_"]')
 
@@ -84,7 +84,7 @@ class DataType:
 
     @property
     def signature(self) -> str:
-        """The type as used to distinguish overloads, without length, precision, scale and elements (except for VECTOR)."""
+        """The type that distinguishes overloads: without length, precision, scale and elements, except for VECTOR."""
         return str(self) if self.base == "VECTOR" else self.base
 
 
@@ -123,8 +123,10 @@ _SPELLINGS: Mapping[_TypeFamily, Sequence[str]] = {
     _TypeFamily("TIMESTAMP_LTZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): (
         "TIMESTAMP_LTZ", "TIMESTAMPLTZ", "TIMESTAMP WITH LOCAL TIME ZONE",
     ),
-    _TypeFamily("TIMESTAMP_TZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): ("TIMESTAMP_TZ", "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE"),
-    **{_TypeFamily(type_name): (type_name,) for type_name in ("BOOLEAN", "DATE", "VARIANT", "GEOGRAPHY", "GEOMETRY", "UUID", "FILE")},
+    _TypeFamily("TIMESTAMP_TZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): (
+        "TIMESTAMP_TZ", "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE",
+    ),
+    **{_TypeFamily(name): (name,) for name in ("BOOLEAN", "DATE", "VARIANT", "GEOGRAPHY", "GEOMETRY", "UUID", "FILE")},
 }  # fmt: skip
 _FAMILIES = {spelling: family for family, spellings in _SPELLINGS.items() for spelling in spellings}
 
@@ -138,8 +140,8 @@ _MAX_DEPTH = 50
 """Maximum nesting depth of structured types. It is far above any realistic declaration."""
 
 _REJECTED_TYPES = {
-    "TIMESTAMP": "TIMESTAMP depends on TIMESTAMP_TYPE_MAPPING: write TIMESTAMP_NTZ, TIMESTAMP_LTZ or TIMESTAMP_TZ",
-    **{type_name: f"Snowflake has no type {type_name}" for type_name in ("BLOB", "CLOB", "ENUM")},
+    "TIMESTAMP": "TIMESTAMP depends on TIMESTAMP_TYPE_MAPPING; use TIMESTAMP_NTZ, TIMESTAMP_LTZ or TIMESTAMP_TZ",
+    **{type_name: f"Snowflake does not support {type_name}" for type_name in ("BLOB", "CLOB", "ENUM")},
 }
 
 
@@ -163,7 +165,7 @@ def parse_observed(text: str) -> DataType:
 
 
 def matches(desired: DataType, observed: DataType) -> bool:
-    """Return True if the observed type satisfies the desired one. An unspecified length matches the account defaults."""
+    """Return True if the observed type satisfies the desired one. An unspecified length matches any default."""
     if desired == observed:
         return True
     if desired.base != observed.base or len(desired.elements) != len(observed.elements):
@@ -204,7 +206,7 @@ def parse_without_collation(text: str) -> DataType:
     """
     data_type = parse(text)
     if _has_collation(data_type):
-        raise InvalidDataType(f"no collation can be given here, leave COLLATE out: {text!r}")
+        raise InvalidDataType(f"COLLATE is not allowed here; remove it from {text!r}")
     return data_type
 
 
@@ -234,7 +236,7 @@ class _Parser:
             return self._structured(self._take().upper())
         type_name = self._keyword()
         if type_name in _REJECTED_TYPES:
-            raise InvalidDataType(f"{_REJECTED_TYPES[type_name]}: {self._text!r}")
+            raise InvalidDataType(f"invalid data type {self._text!r}: {_REJECTED_TYPES[type_name]}")
         specified = self._numbers()
         family = _FAMILIES.get(type_name)
         if family is None:
@@ -286,7 +288,7 @@ class _Parser:
         )
         arguments = (*specified, *family.defaults[len(specified) :])
         if not in_bounds or (family is _NUMBER and arguments[1] > arguments[0]):
-            raise InvalidDataType(f"{type_name} doesn't take these arguments: {self._text!r}")
+            raise InvalidDataType(f"invalid arguments for {type_name} in {self._text!r}")
         return arguments
 
     def _structured(self, base: str) -> DataType:
@@ -306,7 +308,7 @@ class _Parser:
 
     def _element(self, *, keyed: bool) -> TypeElement:
         if self._depth > _MAX_DEPTH:
-            raise InvalidDataType(f"a data type nested more than {_MAX_DEPTH} deep: {self._text[:40]!r}…")
+            raise InvalidDataType(f"data type is nested more than {_MAX_DEPTH} levels deep: {self._text[:40]!r}…")
         key = self._take() if keyed else ""
         if key and not _KEY.match(key):
             raise self._syntax_error()
@@ -347,7 +349,7 @@ class _Parser:
             raise self._syntax_error()
 
     def _syntax_error(self) -> InvalidDataType:
-        return InvalidDataType(f"not a data type: {self._text!r}")
+        return InvalidDataType(f"invalid data type {self._text!r}")
 
 
 def _tokenize(text: str) -> Iterator[str]:
@@ -355,8 +357,8 @@ def _tokenize(text: str) -> Iterator[str]:
     while position < end:
         match = _TOKEN.match(text, position)
         if match is None:
-            raise InvalidDataType(f"not a data type: {text!r}")
-        yield match["word"] or match["mark"]
+            raise InvalidDataType(f"invalid data type {text!r}")
+        yield match["word"] or match["sign"]
         position = match.end()
 
 
@@ -395,8 +397,8 @@ def check_collation(text: str) -> None:
         if specifier not in _GROUP_BY_SPECIFIER:
             known = ", ".join(_GROUP_BY_SPECIFIER)
             raise InvalidCollation(
-                f"{text!r} is no collation: {specifier!r} is neither a locale in front nor one of {known}"
+                f"invalid collation {text!r}: {specifier!r} must be a leading locale or one of {known}"
             )
     for group, count in Counter(_GROUP_BY_SPECIFIER[specifier] for specifier in specifiers).items():
         if count > 1:
-            raise InvalidCollation(f"{text!r} is no collation: keep one of {', '.join(group)}")
+            raise InvalidCollation(f"invalid collation {text!r}: use at most one of {', '.join(group)}")

@@ -20,7 +20,7 @@ from freehold.base.sql import Sql
 _LEXEMES = re.compile(
     r"""
       (?P<space>\s+ | /\*.*?\*/)
-    | (?P<remark>(?:--|//)[^\n]*)
+    | (?P<comment>(?:--|//)[^\n]*)
     | (?P<string>'(?:[^'\\]|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
     | (?P<name>"(?:[^"]|"")*+")
     | (?P<open>'|"|\$\$|/\*)
@@ -29,7 +29,7 @@ _LEXEMES = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
-_OPENER_DESCRIPTIONS = {"'": "a string", '"': "a quoted name", "$$": "a string in $$", "/*": "a comment"}
+_OPENER_DESCRIPTIONS = {"'": "string", '"': "quoted identifier", "$$": "$$ string", "/*": "comment"}
 _AMBIGUOUS_LINE_BREAK = re.compile("\r(?!\n|$)|[\v\f\x85\u2028\u2029]")
 """Characters that only some parsers treat as line breaks."""
 
@@ -103,22 +103,22 @@ def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
         InvalidBody: The SQL is not exactly one complete expression.
     """
     tokens = tokenize(text)
-    _check_no_semicolon(tokens, "an expression")
+    _check_no_semicolon(tokens, "expression")
     first, last = tokens[0], tokens[-1]
     if first.text in _QUERY_KEYWORDS:
-        raise InvalidBody(f"an expression is needed, and {first.text} begins a query: put it in parentheses")
+        raise InvalidBody(f"must be an expression, but {first.text} starts a query; enclose it in parentheses")
     if first.text in _RESERVED_VERBS or (first.text in _UNRESERVED_VERBS and len(tokens) > 1 and tokens[1].is_name):
-        raise InvalidBody(f"an expression is needed, and {first.text} begins a statement")
+        raise InvalidBody(f"must be an expression, but {first.text} starts a statement")
     if comma := next((each for each in tokens if each.text == "," and not each.depth), None):
-        raise InvalidBody(f"one expression is needed, and a comma in line {comma.line} separates two")
+        raise InvalidBody(f"must be a single expression, but has a comma on line {comma.line}")
     if not last.ends_operand:
-        raise InvalidBody(f"it ends with {last.text}, so what follows it would become part of it")
+        raise InvalidBody(f"incomplete expression ends with {last.text}")
     if len(list(_find_keyword(tokens, "CASE"))) > len(list(_find_keyword(tokens, "END"))):
-        raise InvalidBody("a CASE has no END")
+        raise InvalidBody("CASE without END")
     for before, keyword, after in zip(tokens, tokens[1:], tokens[2:], strict=False):
         if keyword.text in clauses and not keyword.depth and before.ends_operand and after.text == "=":
             raise InvalidBody(
-                f"{keyword.text} = in line {keyword.line} isn't part of an expression: it has its own field"
+                f"{keyword.text} = on line {keyword.line} is not part of the expression; use its own field"
             )
 
 
@@ -129,10 +129,10 @@ def check_query(text: str) -> None:
         InvalidBody: The SQL is not exactly one complete query.
     """
     tokens = _without_trailing_semicolon(tokenize(text))
-    _check_no_semicolon(tokens, "a query")
+    _check_no_semicolon(tokens, "query")
     first = next((each for each in tokens if each.text != "("), tokens[0])
     if first.text not in _QUERY_KEYWORDS:
-        raise InvalidBody(f"a query begins with SELECT or WITH, not with {first.display_text}")
+        raise InvalidBody(f"a query must start with SELECT or WITH, not {first.display_text}")
 
 
 def check_statement(text: str) -> None:
@@ -143,10 +143,10 @@ def check_statement(text: str) -> None:
     """
     tokens = _without_trailing_semicolon(tokenize(text))
     if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
-        _check_no_semicolon(tokens, "a statement that is no BEGIN ... END block")
+        _check_no_semicolon(tokens, "statement or BEGIN ... END block")
     elif any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
         raise InvalidBody(
-            f"a block ends with END, and this one goes on with {tokens[-1].display_text} in line {tokens[-1].line}"
+            f"a block must end with END, but ends with {tokens[-1].display_text} on line {tokens[-1].line}"
         )
 
 
@@ -158,7 +158,7 @@ def check_source(text: str) -> None:
     """
     _check_characters(text)
     if not text.strip():
-        raise InvalidBody("it is empty")
+        raise InvalidBody("must not be empty")
 
 
 def to_sql(text: str) -> Sql:
@@ -209,17 +209,17 @@ def tokenize(text: str) -> Sequence[Token]:
     _check_characters(text)
     tokens = tuple(_scan(text))
     if not tokens:
-        raise InvalidBody("it is empty, but for blanks and comments")
+        raise InvalidBody("must not be empty or contain only comments")
     return tokens
 
 
 def _check_characters(text: str) -> None:
     if "\0" in text:
-        raise InvalidBody("it holds a NUL character")
+        raise InvalidBody("must not contain a NUL character")
     try:
         text.encode()
     except UnicodeEncodeError as error:
-        raise InvalidBody("it isn't valid Unicode: it holds half of a surrogate pair") from error
+        raise InvalidBody("must be valid Unicode, but contains an unpaired surrogate") from error
 
 
 def _scan(text: str) -> Iterator[Token]:
@@ -227,16 +227,14 @@ def _scan(text: str) -> Iterator[Token]:
     for lexeme in _LEXEMES.finditer(text):
         kind, value = str(lexeme.lastgroup), lexeme[0]
         if kind == "open":
-            raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} that begins in line {line} has no certain end")
-        if kind == "remark" and _AMBIGUOUS_LINE_BREAK.search(value):
-            raise InvalidBody(
-                f"the comment in line {line} holds a line break that isn't LF: where it ends is uncertain"
-            )
+            raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} on line {line} is unterminated or ends ambiguously")
+        if kind == "comment" and _AMBIGUOUS_LINE_BREAK.search(value):
+            raise InvalidBody(f"comment on line {line} contains an ambiguous line break; use LF")
         if kind == "word" and "$$" in value:
-            raise InvalidBody(f"$$ in line {line} stands right beside a word: whether it begins a string is uncertain")
-        if kind not in ("space", "remark"):
+            raise InvalidBody(f"$$ next to a word on line {line} is ambiguous; separate them with a space")
+        if kind not in ("space", "comment"):
             if value in _BRACKET_PAIRS and (not open_brackets or open_brackets.pop().text != _BRACKET_PAIRS[value]):
-                raise InvalidBody(f"{value} in line {line} closes nothing")
+                raise InvalidBody(f"unmatched {value} on line {line}")
             token = Token(
                 kind, value.upper() if kind == "word" else value, line, len(open_brackets), lexeme.start(), lexeme.end()
             )
@@ -245,7 +243,7 @@ def _scan(text: str) -> Iterator[Token]:
             yield token
         line += value.count("\n")
     if open_brackets:
-        raise InvalidBody(f"{open_brackets[-1].text} in line {open_brackets[-1].line} is never closed")
+        raise InvalidBody(f"unclosed {open_brackets[-1].text} on line {open_brackets[-1].line}")
 
 
 def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
@@ -255,7 +253,7 @@ def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
 def _check_no_semicolon(tokens: Sequence[Token], description: str) -> None:
     for token in tokens:
         if token.text == ";":
-            raise InvalidBody(f"; in line {token.line} ends {description}, and nothing may follow or be ended here")
+            raise InvalidBody(f"unexpected semicolon on line {token.line}; must be a single {description}")
 
 
 def _find_keyword(tokens: Sequence[Token], word: str) -> Iterator[Token]:

@@ -66,9 +66,9 @@ _KNOWN_PRIVILEGES = frozenset(
 _ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
 _NOT_IN_ALL = frozenset({"IMPORTED PRIVILEGES", "MANAGE GRANTS", "REFERENCE_USAGE"})
 _UNEXPANDABLE_TYPES = {
-    "ACCOUNT": "MANAGE GRANTS and others among them are the account itself",
-    "STAGE": "an internal stage has READ and WRITE, an external one USAGE",
-    "TAG": "Snowflake knows no ALL there",
+    "ACCOUNT": "it includes privileges such as MANAGE GRANTS that control the whole account",
+    "STAGE": "internal stages have READ and WRITE, but external stages have USAGE",
+    "TAG": "Snowflake does not support it",
 }
 """Object types on which ALL PRIVILEGES cannot be expanded, with the reason."""
 
@@ -85,15 +85,15 @@ def check_privilege(privilege: str, object_type: str) -> None:
     """
     normalized, securable = _normalize(privilege), _normalize(object_type)
     if normalized == "OWNERSHIP":
-        raise InvalidPrivilege("OWNERSHIP is transferred and not granted: declare who owns the object instead")
+        raise InvalidPrivilege("OWNERSHIP cannot be granted as a privilege; use a GrantOwnership resource")
     grantable = _PRIVILEGES_BY_TYPE.get(securable)
     if grantable is None or normalized in _ALL_SPELLINGS or normalized in grantable:
         return
     if normalized.startswith("CREATE "):
         _check_container(normalized, securable)
     elif normalized in _KNOWN_PRIVILEGES:
-        hint = f"what can be granted on it is {', '.join(sorted(grantable))}" if grantable else "nothing can"
-        raise InvalidPrivilege(f"{normalized} can't be granted on {securable}: {hint}")
+        hint = f"use one of {', '.join(sorted(grantable))}" if grantable else "it has no grantable privileges"
+        raise InvalidPrivilege(f"{normalized} cannot be granted on {securable}; {hint}")
 
 
 def _check_container(privilege: str, securable: str) -> None:
@@ -103,8 +103,8 @@ def _check_container(privilege: str, securable: str) -> None:
     )
     if securable == container or (container is None and securable in _CONTAINER_DESCRIPTIONS):
         return
-    expected = _CONTAINER_DESCRIPTIONS[container] if container else ", ".join(_CONTAINER_DESCRIPTIONS.values())
-    raise InvalidPrivilege(f"{privilege} is granted on {expected}, not on {securable}")
+    expected = _CONTAINER_DESCRIPTIONS[container] if container else "the account, a database or a schema"
+    raise InvalidPrivilege(f"{privilege} must be granted on {expected}, not on {securable}")
 
 
 def expand_all_privileges(object_type: str) -> tuple[str, ...]:
@@ -115,10 +115,10 @@ def expand_all_privileges(object_type: str) -> tuple[str, ...]:
     """
     securable = _normalize(object_type)
     if reason := _UNEXPANDABLE_TYPES.get(securable):
-        raise InvalidPrivilege(f"all privileges on {securable} aren't granted as one, for {reason}: name each")
+        raise InvalidPrivilege(f"cannot grant all privileges on {securable}, because {reason}; list each privilege")
     grantable = _PRIVILEGES_BY_TYPE.get(securable)
     if not grantable:
-        raise InvalidPrivilege(f"it isn't known which privileges there are on {securable}: name each")
+        raise InvalidPrivilege(f"the privileges on {securable} are unknown; list each privilege")
     create_privileges = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
     return tuple(sorted({*grantable, *create_privileges} - _NOT_IN_ALL))
 
@@ -144,7 +144,7 @@ def privilege_warnings(privilege: str, object_type: str) -> tuple[str, ...]:
     normalized = _normalize(privilege)
     if normalized in _KNOWN_PRIVILEGES | _ALL_SPELLINGS or normalized.startswith("CREATE "):
         return ()
-    return (f"{normalized} on {_normalize(object_type)} isn't a privilege that this release knows: is it spelt right?",)
+    return (f"unknown privilege {normalized} on {_normalize(object_type)}; check the spelling",)
 
 
 def _normalize(text: str) -> str:

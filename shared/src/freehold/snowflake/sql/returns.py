@@ -55,14 +55,14 @@ def parse(text: str) -> ReturnType:
     columns = tuple(_parse_column(each) for each in _split_list(table[1]))
     names = [name for name, _ in columns]
     if duplicate := next((name for index, name in enumerate(names) if name in names[:index]), None):
-        raise InvalidDataType(f"a column of TABLE is named {duplicate!r} twice: {text!r}")
+        raise InvalidDataType(f"duplicate column {duplicate!r} in {text!r}")
     return ReturnType(None, columns)
 
 
 def _parse_column(text: str) -> tuple[str, DataType]:
     matched = _COLUMN.fullmatch(text)
     if matched is None:
-        raise InvalidDataType(f"a column of TABLE has a name and a data type: {text.strip()!r}")
+        raise InvalidDataType(f"a TABLE column must have a name and a data type: {text.strip()!r}")
     try:
         (name,) = split(matched[1])
     except InvalidName as error:

@@ -35,9 +35,9 @@ _DESTRUCTIVE: tuple[tuple[str, ...], ...] = (
 _PRIVILEGE_VERBS = frozenset({"GRANT", "REVOKE"})
 """Statements in which the destructive keywords are privilege names."""
 
-_SESSION_REASON = "it changes a session that other resources use: set useRole or context"
-_TRANSACTION_REASON = "each statement commits by itself: write one BEGIN ... END block"
-_FILE_TRANSFER_REASON = "it would move files of the controller"
+_SESSION_REASON = "it changes a shared session; set useRole or context instead"
+_TRANSACTION_REASON = "each statement is autocommitted; use a single BEGIN ... END block"
+_FILE_TRANSFER_REASON = "it would access the controller's file system"
 _REJECTED_PREFIXES: Mapping[tuple[str, ...], str] = {
     ("BEGIN",): _TRANSACTION_REASON,
     ("START", "TRANSACTION"): _TRANSACTION_REASON,
@@ -81,10 +81,10 @@ class ScriptPolicy:
         """Yield a message for each policy violation in a well-formed script."""
         for number, statement in enumerate(split_statements(text), 1):
             if self.allowed and (not statement.words or statement.words[0] not in self.allowed):
-                yield f"statement {number} begins with none of the words that this installation allows"
+                yield f"statement {number} starts with a keyword that this installation does not allow"
             for pattern in self.denied:
                 if _contains_sequence(statement.words, tuple(pattern.split())):
-                    yield f"statement {number} holds {pattern}, which this installation doesn't allow"
+                    yield f"statement {number} contains {pattern}, which this installation does not allow"
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,15 +129,15 @@ def script_errors(text: str, *, allow_destructive: bool) -> Iterator[str]:
         yield str(error)
         return
     if len(statements) > MAX_STATEMENTS:
-        yield f"it has {len(statements)} statements, and may have {MAX_STATEMENTS}: make several resources"
+        yield f"has {len(statements)} statements, but the limit is {MAX_STATEMENTS}; split it into several resources"
     for number, statement in enumerate(statements, 1):
         for prefix, reason in _REJECTED_PREFIXES.items():
             if statement.words[: len(prefix)] == prefix and not _is_block(statement):
-                yield f"statement {number} ({' '.join(prefix)}) is refused: {reason}"
+                yield f"statement {number} ({' '.join(prefix)}) is not allowed: {reason}"
         if not allow_destructive and (words := _find_destructive_keywords(statement)):
             yield (
-                f"statement {number} holds {words}, which may lose something: set dangerousAllowDestructive to true "
-                "where that is meant"
+                f"statement {number} contains {words}, which may destroy data; "
+                "set dangerousAllowDestructive to true to allow it"
             )
 
 
@@ -149,11 +149,11 @@ def read_only_errors(text: str) -> Iterator[str]:
         yield str(error)
         return
     if len(statements) != 1:
-        yield f"it is one statement, not {len(statements)}"
+        yield f"must be a single statement, but has {len(statements)}"
     elif not statements[0].words or statements[0].words[0] not in _READ_ONLY_VERBS:
-        yield f"it only reads, so it begins with one of {', '.join(sorted(_READ_ONLY_VERBS))}"
+        yield f"must be read-only and start with one of {', '.join(sorted(_READ_ONLY_VERBS))}"
     elif "->>" in statements[0].text:
-        yield "->> leads to further statements, and it is one"
+        yield "must be a single statement, but ->> chains several"
 
 
 def _parse_list(text: str) -> Iterator[str]:
@@ -202,7 +202,7 @@ def _split_tokens(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
         block.feed(current, token, following)
         current.append(token)
     if block.is_open:
-        raise InvalidBody("a block of BEGIN or DECLARE has no END")
+        raise InvalidBody("BEGIN or DECLARE block without END")
     if current:
         yield current
 

@@ -178,7 +178,7 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
         {"resources": {"requests": {"memory": "1Gi"}}, "postgresqlConfig": {"shared_buffers": "2GB"}},
         "2GB exceeds the memory request 1Gi",
     ),
-    "invalid size": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "'much' is no size"),
+    "invalid size": ({}, {}, {"postgresqlConfig": {"shared_buffers": "much"}}, "invalid size 'much'"),
     "WAL larger than its volume": (
         {}, {}, {"walStorage": "2Gi", "postgresqlConfig": {"max_wal_size": "2GB"}}, "does not fit on the volume"
     ),

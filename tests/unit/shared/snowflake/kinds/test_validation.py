@@ -48,7 +48,7 @@ def _collated(collation: str) -> dict[str, Any]:
 
 
 ERROR_CASES = [
-    ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
+    ("Schema", {"comment": "a\0b"}, "spec.comment: must not contain a NUL character"),
     (
         "Task",
         {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"},
@@ -110,40 +110,48 @@ ERROR_CASES = [
         ("Table", _collated(each), None)
         for each in ("", "en", "en_US-ci-as", "DE-CI", "ci", "utf8", "sp-upper", "fr-pi-fu-trim")
     ),
-    ("Table", _collated("en-nope"), "spec.columns[0].collate: 'en-nope' is no collation: 'nope' is neither a locale"),
-    ("Table", _collated("english"), "spec.columns[0].collate: 'english' is no collation"),
+    (
+        "Table",
+        _collated("en-nope"),
+        "spec.columns[0].collate: invalid collation 'en-nope': 'nope' must be a leading locale",
+    ),
+    ("Table", _collated("english"), "spec.columns[0].collate: invalid collation 'english'"),
     (
         "Table",
         _collated("ci-en"),
-        "spec.columns[0].collate: 'ci-en' is no collation: 'en' is neither a locale in front",
+        "spec.columns[0].collate: invalid collation 'ci-en': 'en' must be a leading locale",
     ),
-    ("Table", _collated("en-ci-cs"), "spec.columns[0].collate: 'en-ci-cs' is no collation: keep one of ci, cs"),
-    ("Table", _collated("en--ci"), "spec.columns[0].collate: 'en--ci' is no collation"),
-    ("Table", {"defaultDDLCollation": "en-x"}, "spec.defaultDDLCollation: 'en-x' is no collation"),
-    ("Schema", {"defaultDDLCollation": "ltrim-trim"}, "spec.defaultDDLCollation: 'ltrim-trim' is no collation"),
+    (
+        "Table",
+        _collated("en-ci-cs"),
+        "spec.columns[0].collate: invalid collation 'en-ci-cs': use at most one of ci, cs",
+    ),
+    ("Table", _collated("en--ci"), "spec.columns[0].collate: invalid collation 'en--ci'"),
+    ("Table", {"defaultDDLCollation": "en-x"}, "spec.defaultDDLCollation: invalid collation 'en-x'"),
+    ("Schema", {"defaultDDLCollation": "ltrim-trim"}, "spec.defaultDDLCollation: invalid collation 'ltrim-trim'"),
     (
         "Table",
         {"columns": [{"name": "A", "type": "ARRAY(VARCHAR COLLATE 'en')"}]},
-        "spec.columns[0].type: no collation can be given here",
+        "spec.columns[0].type: COLLATE is not allowed here",
     ),
     (
         "MaskingPolicy",
         {"signature": [{"name": "V", "type": "VARCHAR COLLATE 'en'"}]},
-        "spec.signature[0].type: no collation can be given here, leave COLLATE out",
+        "spec.signature[0].type: COLLATE is not allowed here; remove it",
     ),
     (
         "RowAccessPolicy",
         {"signature": [{"name": "V", "type": "TEXT COLLATE 'en'"}]},
-        "spec.signature[0].type: no collation can be given here",
+        "spec.signature[0].type: COLLATE is not allowed here",
     ),
-    ("MaskingPolicy", {"returnDataType": "VARCHAR COLLATE ''"}, "spec.returnDataType: no collation can be given here"),
+    ("MaskingPolicy", {"returnDataType": "VARCHAR COLLATE ''"}, "spec.returnDataType: COLLATE is not allowed here"),
     (
         "FunctionSQL",
         {"arguments": [{"name": "A", "type": "VARCHAR COLLATE 'en'"}]},
-        "spec.arguments[0].type: no collation can be given here",
+        "spec.arguments[0].type: COLLATE is not allowed here",
     ),
-    ("FunctionSQL", {"returns": "VARCHAR COLLATE 'en'"}, "spec.returns: no collation can be given here"),
-    ("FunctionSQL", {"returns": "TABLE (A INT, b INT, B INT)"}, "spec.returns: a column of TABLE is named 'B' twice"),
+    ("FunctionSQL", {"returns": "VARCHAR COLLATE 'en'"}, "spec.returns: COLLATE is not allowed here"),
+    ("FunctionSQL", {"returns": "TABLE (A INT, b INT, B INT)"}, "spec.returns: duplicate column 'B'"),
     ("FunctionSQL", {"returns": 'TABLE (A INT, "a" INT)'}, None),
     *(
         (kind, _arguments("A", "B", "a"), "spec.arguments[2].name: duplicate argument name a")

@@ -107,7 +107,7 @@ def test_secret_is_redacted_in_diff_and_statement() -> None:
     metadata = Property(sql="PASSWORD", secret=True)
     diff = FieldDiff("", "tops3cret", "0ld", Change.ALTER, field=SpecField("password", "password", metadata))
     assert str(diff) == "password is '***', should be '***'"
-    assert diff.corrected_message == "password was '***', is '***' now"
+    assert diff.corrected_message == "password was '***', is now '***'"
     assignment = metadata.assignment("tops3cret")
     assert assignment.text == "PASSWORD = 'tops3cret'"
     assert str(assignment) == "PASSWORD = '***'"

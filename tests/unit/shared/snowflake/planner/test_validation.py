@@ -33,10 +33,10 @@ def test_valid_spec_has_no_errors(kind: Kind, spec: dict[str, Any]) -> None:
 def test_every_error_is_reported_with_field_path() -> None:
     arguments = [{"name": "A", "type": "INT"}, {"name": "B", "type": "CLOB"}, {"name": "C", "type": "("}]
     second, third = spec_errors(FUNCTION, {**NAME_FIELDS, "arguments": arguments})
-    assert second.startswith("spec.arguments[1].type: Snowflake has no type CLOB")
-    assert third.startswith("spec.arguments[2].type: not a data type")
+    assert second.startswith("spec.arguments[1].type: Snowflake does not support CLOB")
+    assert third.startswith("spec.arguments[2].type: invalid data type")
 
 
 def test_cross_field_error_is_reported() -> None:
     (error,) = spec_errors(GRANT, {"privileges": ["USAGE", "SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"})
-    assert error.startswith("spec.privileges[1]: SELECT can't be granted on SCHEMA")
+    assert error.startswith("spec.privileges[1]: SELECT cannot be granted on SCHEMA")

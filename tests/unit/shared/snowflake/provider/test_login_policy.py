@@ -42,7 +42,7 @@ def test_allowed_hosts_are_accepted(fields: dict[str, Any]) -> None:
     ("fields", "expected"),
     [
         ({"host": "evil.example"}, "spec.host: host evil.example:443"),
-        ({"account": "evil.example/"}, "spec.account: 'evil.example/.snowflakecomputing.com' is no host name"),
+        ({"account": "evil.example/"}, "spec.account: 'evil.example/.snowflakecomputing.com' is not a valid host name"),
         ({"region": "x.evil.example#"}, "spec.account: "),
         ({"proxy": {"host": "evil.example", "port": 3128}}, "spec.proxy.host: host evil.example:3128"),
         ({"proxy": {"host": "proxy.example.com", "port": 80}}, "spec.proxy.host: host proxy.example.com:80"),

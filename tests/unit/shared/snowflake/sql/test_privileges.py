@@ -38,12 +38,12 @@ def test_privilege_of_other_object_type_is_rejected(privilege: str, object_type:
 
 
 def test_error_lists_grantable_privileges() -> None:
-    with pytest.raises(InvalidPrivilege, match=r"SELECT can't be granted on TASK: .* APPLYBUDGET, MONITOR, OPERATE"):
+    with pytest.raises(InvalidPrivilege, match=r"SELECT cannot be granted on TASK; .* APPLYBUDGET, MONITOR, OPERATE"):
         check_privilege("SELECT", "TASK")
 
 
 def test_error_for_create_privilege_names_correct_container() -> None:
-    with pytest.raises(InvalidPrivilege, match="CREATE DATABASE is granted on the account, not on SCHEMA"):
+    with pytest.raises(InvalidPrivilege, match="CREATE DATABASE must be granted on the account, not on SCHEMA"):
         check_privilege("CREATE DATABASE", "SCHEMA")
 
 

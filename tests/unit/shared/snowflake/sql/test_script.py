@@ -68,7 +68,7 @@ def test_hash_ignores_case_whitespace_and_comments() -> None:
 )
 def test_destructive_statement_is_rejected_unless_allowed(text: str, keywords: str) -> None:
     (error,) = script.script_errors(text, allow_destructive=False)
-    assert f"holds {keywords}, which may lose something" in error
+    assert f"holds {keywords}, which may destroy data" in error
     assert list(script.script_errors(text, allow_destructive=True)) == []
 
 
@@ -89,12 +89,12 @@ def test_keywords_in_strings_names_and_privileges_are_not_destructive(text: str)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("USE ROLE x", "(USE) is refused: it changes a session"),
+        ("USE ROLE x", "(USE) is not allowed: it changes a shared session"),
         ("ALTER SESSION SET a = 1", "(ALTER SESSION)"),
         ("SET x = 1", "(SET)"),
-        ("SELECT 1; COMMIT", "statement 2 (COMMIT) is refused: each statement commits by itself"),
+        ("SELECT 1; COMMIT", "statement 2 (COMMIT) is not allowed: each statement is autocommitted"),
         ("BEGIN", "(BEGIN)"),
-        ("PUT file:///etc/passwd @s", "(PUT) is refused: it would move files of the controller"),
+        ("PUT file:///etc/passwd @s", "(PUT) is not allowed: it would access the controller's file system"),
         ("GET @s file:///tmp", "(GET)"),
     ],
 )
@@ -123,7 +123,7 @@ def test_installation_policy_allows_verbs_and_denies_patterns() -> None:
     open_to_all = script.ScriptPolicy.parse("", "drop database", enabled=True)
     assert list(open_to_all.violations("UPDATE t SET a = 'DROP DATABASE'")) == []
     (denied,) = open_to_all.violations("SELECT 1; DROP /* x */ database d")
-    assert denied == "statement 2 holds DROP DATABASE, which this installation doesn't allow"
+    assert denied == "statement 2 contains DROP DATABASE, which this installation does not allow"
 
 
 def test_statement_displays_only_its_verb() -> None:

@@ -94,7 +94,7 @@ def test_remedy_names_required_system_role() -> None:
     error = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
 
     assert kind.permission_hint(kind.target(("RM",)), "R", error.message).startswith(
-        "Only ACCOUNTADMIN may: name it in useRole"
+        "Only ACCOUNTADMIN can create it. Set spec.useRole"
     )
 
 

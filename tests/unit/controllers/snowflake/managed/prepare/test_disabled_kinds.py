@@ -41,7 +41,7 @@ def test_kind_list_is_comma_separated() -> None:
 
 @pytest.mark.parametrize("kind", ["Tabel", "Claim", "ProviderConfig", "PostgresDatabase"])
 def test_unknown_and_required_kinds_cannot_be_disabled(kind: str) -> None:
-    with pytest.raises(ValueError, match=f"'{kind}' is no kind that can be disabled"):
+    with pytest.raises(ValueError, match=f"'{kind}' is unknown or cannot be disabled"):
         registry.parse_disabled_kinds(f"View,{kind}")
 
 
@@ -49,7 +49,7 @@ async def test_reference_to_disabled_kind_is_not_supported() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False), spec={"resourceMonitorRef": {"name": "m"}})
     await reconcile_without("ResourceMonitor", env)
     assert env.reason == env.conditions["ReferencesResolved"]["reason"] == "NotSupported"
-    assert "ResourceMonitor n/m can't be referred to, since kind ResourceMonitor is disabled" in env.message
+    assert "cannot refer to ResourceMonitor n/m: kind ResourceMonitor is disabled" in env.message
     assert not env.snowflake.sent
 
 

@@ -238,4 +238,4 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bo
         return
     with pytest.raises(ReconcileError) as raised:
         await resolve_names(deps, managed)
-    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in raised.value.message
+    assert 'is in schema "D"."ELSEWHERE", not in "D"."S"' in raised.value.message

@@ -22,7 +22,7 @@ def test_invalid_spec_stops_with_validation_errors() -> None:
     with pytest.raises(ReconcileError) as caught:
         ManagedResource.parse(task(), TASK)
     assert caught.value.reason is Reason.VALIDATION_FAILED
-    assert "spec.schedule: '1 DAY' is no schedule" in caught.value.message
+    assert "spec.schedule: invalid schedule '1 DAY'" in caught.value.message
 
 
 def test_resource_with_invalid_spec_can_be_deleted() -> None:

@@ -30,12 +30,12 @@ ERROR_CASES = [
     ),
     ("Tag", {"onConflict": "c", "allowedValues": ["a"]}, "spec.onConflict: 'c' is not in allowedValues"),
     ("Tag", {"onConflict": "c"}, None),
-    ("Tag", {"maskingPolicies": ["P"]}, "spec.maskingPolicies[0]: a fully-qualified name has three parts"),
+    ("Tag", {"maskingPolicies": ["P"]}, "spec.maskingPolicies[0]: must be a fully qualified name with three parts"),
     ("TableConstraint", {"properties": {"enforced": True}}, "spec.properties.enforced: must be false"),
     ("TableConstraint", {"properties": {"validate": True}}, "spec.properties.validate: must be false"),
     ("TableConstraint", {"properties": {"enable": False, "rely": True}}, None),
     ("TagAssociation", {"objectType": "SCHEMA", "objectName": "S"}, "spec.objectName: 'S' must be DATABASE.NAME"),
-    ("TagAssociation", {"objectType": "TABLE", "objectName": "T"}, "spec.objectName: a fully-qualified name has three"),
+    ("TagAssociation", {"objectType": "TABLE", "objectName": "T"}, "spec.objectName: must be a fully qualified name with three"),
     ("TagAssociation", {"objectType": "FUNCTION", "objectName": "D.S.F"}, "spec.objectName: a function is named with"),
     ("MaskingPolicyApplication", {"usingColumns": ["D", "C"]}, "spec.usingColumns: the first entry must be the masked"),
     ("NetworkPolicy", {"blockedIPList": ["192.0.2.1"]}, "spec.allowedIPList: a policy that allows nothing"),
@@ -50,7 +50,7 @@ ERROR_CASES = [
         "spec.blockedIPList[0]: 0.0.0.0/0 is every",
     ),
     ("NetworkPolicy", {"allowedIPList": ["0.0.0.0/0"]}, None),
-    ("NetworkPolicy", {"allowedNetworkRuleList": ["R"]}, "spec.allowedNetworkRuleList[0]: a fully-qualified name has"),
+    ("NetworkPolicy", {"allowedNetworkRuleList": ["R"]}, "spec.allowedNetworkRuleList[0]: must be a fully qualified name with"),
 ]
 
 

@@ -211,14 +211,14 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
         ),
         (
             {"onSchema": {"futureSchemasInDatabase": "D"}, "privileges": ["CREATE DATABASE"]},
-            "privileges[0]: CREATE DATABASE is granted on the account, not on SCHEMA",
+            "privileges[0]: CREATE DATABASE must be granted on the account, not on SCHEMA",
         ),
         (
             {
                 "onSchemaObject": {"future": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
                 "privileges": ["MONITOR USAGE"],
             },
-            "MONITOR USAGE can't be granted on TABLE: what can be granted on it is APPLYBUDGET, DELETE",
+            "MONITOR USAGE cannot be granted on TABLE; use one of APPLYBUDGET, DELETE",
         ),
         ({**ON_DATABASE, "privileges": ["REFERENCE_USAGE"]}, "goes to shares alone"),
         ({**ON_DATABASE, "privileges": ["IMPORTED PRIVILEGES"], "withGrantOption": True}, "withGrantOption"),
@@ -385,8 +385,8 @@ def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     [
         ({"onAccount": True}, "ACCOUNT"),
         ({"onSchemaObject": {"objectType": "STAGE", "objectName": "D.S.X"}}, "READ and WRITE"),
-        ({"onSchemaObject": {"objectType": "TAG", "objectName": "D.S.X"}}, "no ALL"),
-        ({"onSchemaObject": {"objectType": "MODEL MONITOR", "objectName": "D.S.X"}}, "isn't known"),
+        ({"onSchemaObject": {"objectType": "TAG", "objectName": "D.S.X"}}, "Snowflake does not support it"),
+        ({"onSchemaObject": {"objectType": "MODEL MONITOR", "objectName": "D.S.X"}}, "are unknown"),
     ],
 )
 def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any], expected: str) -> None:
@@ -394,7 +394,7 @@ def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any
     (error,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
     assert error.startswith("spec.allPrivileges: ")
     assert expected in error
-    with pytest.raises(InvalidName, match="name each"):
+    with pytest.raises(InvalidName, match="grant on each object"):
         binding_names("GrantPrivilegesToAccountRole", spec)
 
 

@@ -63,7 +63,7 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
 @pytest.mark.parametrize(
     ("fields", "error"),
     [
-        ({"schedule": "5 SECONDS"}, "spec.schedule: '5 SECONDS' isn't between"),
+        ({"schedule": "5 SECONDS"}, "spec.schedule: interval '5 SECONDS' must be between"),
         ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: 'USING CRON * * * * UTC' is no schedule"),
         ({"config": "[1]"}, "spec.config: must be a JSON object"),
         ({"config": "{"}, "spec.config: invalid JSON"),

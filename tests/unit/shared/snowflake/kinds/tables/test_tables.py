@@ -77,16 +77,16 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
 @pytest.mark.parametrize(
     ("columns", "spec", "error"),
     [
-        ([column_a("CLOB")], {}, "spec.columns[0].type: Snowflake has no type CLOB"),
+        ([column_a("CLOB")], {}, "spec.columns[0].type: Snowflake does not support CLOB"),
         ([column_a("VARCHAR COLLATE 'de'")], {}, "spec.columns[0].type: \"VARCHAR COLLATE 'de'\" must not include"),
         ([column_a("NUMBER(5,2)", identity={})], {}, "spec.columns[0].identity: requires an integer type"),
         ([column_a("FLOAT", identity={})], {}, "spec.columns[0].identity: requires an integer type"),
         ([column_a(collate="de")], {}, "spec.columns[0].collate: requires a string type"),
         ([column_a(collate="")], {}, "spec.columns[0].collate: requires a string type"),
-        ([column_a(default="1, b INT")], {}, "spec.columns[0].default: one expression is needed"),
-        ([column_a(expression="1) --")], {}, "spec.columns[0].expression: ) in line 1 closes nothing"),
-        ([column_a(sequence="S.SEQ")], {}, "spec.columns[0].sequence: a fully-qualified name has three parts"),
-        ([column_a(maskingPolicy={"policy": "P"})], {}, "spec.columns[0].maskingPolicy.policy: a fully-qualified name"),
+        ([column_a(default="1, b INT")], {}, "spec.columns[0].default: must be a single expression"),
+        ([column_a(expression="1) --")], {}, "spec.columns[0].expression: unmatched ) on line 1"),
+        ([column_a(sequence="S.SEQ")], {}, "spec.columns[0].sequence: must be a fully qualified name with three parts"),
+        ([column_a(maskingPolicy={"policy": "P"})], {}, "spec.columns[0].maskingPolicy.policy: must be a fully qualified name"),
         (
             [column_a(maskingPolicy={**POLICY, "using": ["B"]})],
             {},

@@ -1,4 +1,4 @@
-# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
+# Generated from release/generate/chart_values.py by `make generate`. Do not edit.
 
 # Namespaces to watch. If empty, all are watched. Two releases cannot watch the same namespace: the controllers of the
 # later release stay unready and report the overlap.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 admission:
 - apiGroups: [freehold.dev]
   apiVersions: [v1alpha1]

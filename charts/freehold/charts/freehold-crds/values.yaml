@@ -1,4 +1,4 @@
-# Generated from release/generate/chart_values.py by `make generate`; never edited by hand.
+# Generated from release/generate/chart_values.py by `make generate`. Do not edit.
 
 # Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately.
 enabled: true

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -117,7 +117,7 @@ spec:
                 description: Proof of ownership. Unset until the object is created or adopted.
                 properties:
                   origin:
-                    description: Whether Freehold created the object or adopted an existing one.
+                    description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
                     enum:
                     - created
                     - adopted
@@ -276,5 +276,5 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: self.identity == oldSelf.identity
-              message: 'identity can''t be changed: a claim is named by its hash, so another object has another claim'
+              message: identity is immutable, because its hash is the name of the Claim
               fieldPath: .identity

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -71,7 +71,7 @@ spec:
                     description: Resource to read the value from. It must be in the same namespace.
                     properties:
                       kind:
-                        description: Kind of the source resource. Can't be changed.
+                        description: Kind of the source resource. Immutable.
                         enum:
                         - AccountRole
                         - AccountRoleAssignment
@@ -116,17 +116,15 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'kind can''t be changed: it is part of what the object is; make another resource, and delete
-                            this one when it isn''t needed'
+                          message: kind is immutable; to change it, create a new resource
                       name:
-                        description: Name of the resource. Can't be changed.
+                        description: Name of the resource. Immutable.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'name can''t be changed: it is part of what the object is; make another resource, and delete
-                            this one when it isn''t needed'
+                          message: name is immutable; to change it, create a new resource
                     required:
                     - kind
                     - name
@@ -146,35 +144,32 @@ spec:
                 properties:
                   kind:
                     description: 'Kind of the target: ConfigMap or Secret. Sensitive fields can only be exported to a Secret.
-                      Can''t be changed.'
+                      Immutable.'
                     enum:
                     - ConfigMap
                     - Secret
                     type: string
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'kind can''t be changed: it is part of what the object is; make another resource, and delete
-                        this one when it isn''t needed'
+                      message: kind is immutable; to change it, create a new resource
                   name:
                     description: Name of the target. If it does not exist, Freehold creates it and deletes it again when its
-                      last key is removed. Can't be changed.
+                      last key is removed. Immutable.
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'name can''t be changed: it is part of what the object is; make another resource, and delete
-                        this one when it isn''t needed'
+                      message: name is immutable; to change it, create a new resource
                   key:
-                    description: Data key to write. A key that already exists is not overwritten. Can't be changed.
+                    description: Data key to write. A key that already exists is not overwritten. Immutable.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[-._a-zA-Z0-9]+$
                     type: string
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'key can''t be changed: it is part of what the object is; make another resource, and delete
-                        this one when it isn''t needed'
+                      message: key is immutable; to change it, create a new resource
                 required:
                 - kind
                 - name
@@ -194,7 +189,7 @@ spec:
             x-kubernetes-validations:
             - rule: '!has(self.refreshInterval) || duration(self.refreshInterval) >= duration(''10s'') && duration(self.refreshInterval)
                 <= duration(''24h'')'
-              message: refreshInterval must be from 10s to 24h
+              message: refreshInterval must be between 10s and 24h
               fieldPath: .refreshInterval
           status:
             description: State of the last export.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -86,18 +86,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -126,8 +126,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -146,13 +147,12 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the role to grant. Case-sensitive. Can't be changed.
+                description: Name of the role to grant. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'roleName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: roleName is immutable; to change it, create a new resource
               roleRef:
-                description: Reference to the AccountRole resource to grant. Alternative to roleName. Can't be changed.
+                description: Reference to the AccountRole resource to grant. Alternative to roleName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -169,20 +169,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'roleRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: roleRef is immutable; to change it, create a new resource
               toRole:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the grantee role in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the grantee role in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toRole is immutable; to change it, create a new resource
               toRoleRef:
-                description: Reference to the grantee AccountRole resource. Alternative to toRole. Can't be changed.
+                description: Reference to the grantee AccountRole resource. Alternative to toRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -199,20 +197,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toRoleRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toRoleRef is immutable; to change it, create a new resource
               toUser:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the grantee user in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the grantee user in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toUser can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toUser is immutable; to change it, create a new resource
               toUserRef:
-                description: Reference to the grantee User resource. Alternative to toUser. Can't be changed.
+                description: Reference to the grantee User resource. Alternative to toUser. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -229,18 +225,17 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toUserRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toUserRef is immutable; to change it, create a new resource
               withGrantOption:
                 type: boolean
                 description: Allows the grantee role to grant the role to others.
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) == 1'
-              message: set exactly one of roleName and roleRef
+              message: exactly one of roleName and roleRef must be set
             - rule: '(has(self.toRole) ? 1 : 0) + (has(self.toRoleRef) ? 1 : 0) + (has(self.toUser) ? 1 : 0) + (has(self.toUserRef)
                 ? 1 : 0) == 1'
-              message: set exactly one of toRole, toRoleRef, toUser and toUserRef
+              message: exactly one of toRole, toRoleRef, toUser and toUserRef must be set
             - rule: '!has(self.roleName) || !has(self.toRole) || self.roleName != self.toRole'
               message: a role can't be granted to itself
               fieldPath: .toRole
@@ -251,32 +246,25 @@ spec:
               message: 'users can''t pass roles on: remove withGrantOption'
               fieldPath: .withGrantOption
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.roleName) == has(oldSelf.roleName)
-              message: 'roleName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: roleName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .roleName
             - rule: has(self.roleRef) == has(oldSelf.roleRef)
-              message: 'roleRef can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: roleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .roleRef
             - rule: has(self.toRole) == has(oldSelf.toRole)
-              message: 'toRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: toRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toRole
             - rule: has(self.toRoleRef) == has(oldSelf.toRoleRef)
-              message: 'toRoleRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: toRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toRoleRef
             - rule: has(self.toUser) == has(oldSelf.toUser)
-              message: 'toUser can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: toUser is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toUser
             - rule: has(self.toUserRef) == has(oldSelf.toUserRef)
-              message: 'toUserRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: toUserRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toUserRef
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -86,18 +86,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -126,8 +126,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -145,13 +146,12 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Database role to grant, as DATABASE.ROLE. Double-quoted parts are case-sensitive. Can't be changed.
+                description: Database role to grant, as DATABASE.ROLE. Double-quoted parts are case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRole is immutable; to change it, create a new resource
               databaseRoleRef:
-                description: Reference to the DatabaseRole resource to grant. Alternative to databaseRole. Can't be changed.
+                description: Reference to the DatabaseRole resource to grant. Alternative to databaseRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -168,20 +168,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRoleRef can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: databaseRoleRef is immutable; to change it, create a new resource
               toRole:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the grantee account role in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the grantee account role in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toRole is immutable; to change it, create a new resource
               toRoleRef:
-                description: Reference to the grantee AccountRole resource. Alternative to toRole. Can't be changed.
+                description: Reference to the grantee AccountRole resource. Alternative to toRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -198,19 +196,17 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toRoleRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toRoleRef is immutable; to change it, create a new resource
               toDatabaseRole:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Grantee database role, as DATABASE.ROLE. It must be in the same database. Can't be changed.
+                description: Grantee database role, as DATABASE.ROLE. It must be in the same database. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toDatabaseRole can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: toDatabaseRole is immutable; to change it, create a new resource
               toDatabaseRoleRef:
-                description: Reference to the grantee DatabaseRole resource. Alternative to toDatabaseRole. Can't be changed.
+                description: Reference to the grantee DatabaseRole resource. Alternative to toDatabaseRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -227,20 +223,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toDatabaseRoleRef can''t be changed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: toDatabaseRoleRef is immutable; to change it, create a new resource
               toShare:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the grantee share in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the grantee share in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toShare can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toShare is immutable; to change it, create a new resource
               toShareRef:
-                description: Reference to the grantee Share resource. Alternative to toShare. Can't be changed.
+                description: Reference to the grantee Share resource. Alternative to toShare. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -257,56 +251,47 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'toShareRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: toShareRef is immutable; to change it, create a new resource
               withGrantOption:
                 type: boolean
                 description: Allows the grantee role to grant the role to others.
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'
-              message: set exactly one of databaseRole and databaseRoleRef
+              message: exactly one of databaseRole and databaseRoleRef must be set
             - rule: '(has(self.toRole) ? 1 : 0) + (has(self.toRoleRef) ? 1 : 0) + (has(self.toDatabaseRole) ? 1 : 0) + (has(self.toDatabaseRoleRef)
                 ? 1 : 0) + (has(self.toShare) ? 1 : 0) + (has(self.toShareRef) ? 1 : 0) == 1'
-              message: set exactly one of toRole, toRoleRef, toDatabaseRole, toDatabaseRoleRef, toShare and toShareRef
+              message: exactly one of toRole, toRoleRef, toDatabaseRole, toDatabaseRoleRef, toShare and toShareRef must be
+                set
             - rule: '!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))'
               message: 'shares can''t pass roles on: remove withGrantOption'
               fieldPath: .withGrantOption
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.databaseRole) == has(oldSelf.databaseRole)
-              message: 'databaseRole can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRole
             - rule: has(self.databaseRoleRef) == has(oldSelf.databaseRoleRef)
-              message: 'databaseRoleRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRoleRef
             - rule: has(self.toRole) == has(oldSelf.toRole)
-              message: 'toRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: toRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toRole
             - rule: has(self.toRoleRef) == has(oldSelf.toRoleRef)
-              message: 'toRoleRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: toRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toRoleRef
             - rule: has(self.toDatabaseRole) == has(oldSelf.toDatabaseRole)
-              message: 'toDatabaseRole can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: toDatabaseRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toDatabaseRole
             - rule: has(self.toDatabaseRoleRef) == has(oldSelf.toDatabaseRoleRef)
-              message: 'toDatabaseRoleRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: toDatabaseRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toDatabaseRoleRef
             - rule: has(self.toShare) == has(oldSelf.toShare)
-              message: 'toShare can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: toShare is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toShare
             - rule: has(self.toShareRef) == has(oldSelf.toShareRef)
-              message: 'toShareRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: toShareRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .toShareRef
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -212,26 +213,24 @@ spec:
                 - WAREHOUSE
                 - WORKSPACE
                 type: string
-                description: Type of the object. Can't be changed.
+                description: Type of the object. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectType can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectType is immutable; to change it, create a new resource
               objectName:
                 maxLength: 4096
                 minLength: 1
                 type: string
                 description: 'Name of the object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME depending on its type. For
                   a function or procedure, add the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive.
-                  Can''t be changed.'
+                  Immutable.'
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectName is immutable; to change it, create a new resource
               objectRef:
                 description: Reference to the resource that manages the object. Alternative to objectName. Ownership is neither
                   transferred nor returned while that resource is not ready, so use objectName if Freehold's role does not
-                  inherit the new owner role. Can't be changed.
+                  inherit the new owner role. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -281,11 +280,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectRef is immutable; to change it, create a new resource
               future:
                 description: Selects future objects of a type. Existing objects keep their owner. Only one role can own future
-                  objects, so delete this resource before granting them to another role. Can't be changed.
+                  objects, so delete this resource before granting them to another role. Immutable.
                 properties:
                   objectTypePlural:
                     description: Type of the objects, in plural form, such as TABLES.
@@ -332,7 +330,7 @@ spec:
                     type: string
                     description: Name of the database in Snowflake. Case-sensitive.
                   inDatabaseRef:
-                    description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -349,15 +347,14 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable; to change it, create a new resource
                   inSchema:
                     maxLength: 1024
                     minLength: 1
                     type: string
                     description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   inSchemaRef:
-                    description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -374,32 +371,28 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource, and
-                        delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable; to change it, create a new resource
                 required:
                 - objectTypePlural
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                   rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0)
                     + (has(self.inSchemaRef) ? 1 : 0) == 1'
                 - fieldPath: .objectTypePlural
                   message: 'schemas lie in a database: set inDatabase or inDatabaseRef'
                   rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))
                 - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                  message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .inDatabaseRef
                 - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                  message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .inSchemaRef
                 - rule: self == oldSelf
-                  message: 'future can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: future is immutable; to change it, create a new resource
               all:
                 description: Selects all existing objects of a type. Each object is transferred separately, and new objects
-                  are transferred at the next resync. Can't be changed.
+                  are transferred at the next resync. Immutable.
                 properties:
                   objectTypePlural:
                     description: Type of the objects, in plural form, such as TABLES.
@@ -457,7 +450,7 @@ spec:
                     type: string
                     description: Name of the database in Snowflake. Case-sensitive.
                   inDatabaseRef:
-                    description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -474,15 +467,14 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable; to change it, create a new resource
                   inSchema:
                     maxLength: 1024
                     minLength: 1
                     type: string
                     description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   inSchemaRef:
-                    description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -499,29 +491,25 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource, and
-                        delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable; to change it, create a new resource
                 required:
                 - objectTypePlural
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                   rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0)
                     + (has(self.inSchemaRef) ? 1 : 0) == 1'
                 - fieldPath: .objectTypePlural
                   message: 'schemas lie in a database: set inDatabase or inDatabaseRef'
                   rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))
                 - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                  message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .inDatabaseRef
                 - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                  message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .inSchemaRef
                 - rule: self == oldSelf
-                  message: 'all can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: all is immutable; to change it, create a new resource
               accountRole:
                 maxLength: 255
                 minLength: 1
@@ -583,15 +571,15 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) == 1'
-              message: set exactly one of objectType, all and future
+              message: exactly one of objectType, all and future must be set
             - rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
-              message: set at most one of objectName and objectRef
+              message: at most one of objectName and objectRef may be set
             - rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))
               message: objectType goes with objectName or objectRef
               fieldPath: .objectName
             - rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 :
                 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'
-              message: set exactly one of accountRole, accountRoleRef, databaseRole and databaseRoleRef
+              message: exactly one of accountRole, accountRoleRef, databaseRole and databaseRoleRef must be set
             - rule: '!has(self.future) || !has(self.accountRole) || (has(oldSelf.accountRole) && self.accountRole == oldSelf.accountRole)'
               message: 'the owner of objects to come can''t be changed: delete the resource, and apply it with the other role'
               fieldPath: .accountRole
@@ -615,28 +603,22 @@ spec:
               message: 'database roles own only what is in their database: name an account role'
               fieldPath: .objectType
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.objectType) == has(oldSelf.objectType)
-              message: 'objectType can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectType is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectType
             - rule: has(self.objectName) == has(oldSelf.objectName)
-              message: 'objectName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectName
             - rule: has(self.objectRef) == has(oldSelf.objectRef)
-              message: 'objectRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectRef
             - rule: has(self.future) == has(oldSelf.future)
-              message: 'future can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: future is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .future
             - rule: has(self.all) == has(oldSelf.all)
-              message: 'all can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: all is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .all
           status:
             description: Most recently observed state of the object.

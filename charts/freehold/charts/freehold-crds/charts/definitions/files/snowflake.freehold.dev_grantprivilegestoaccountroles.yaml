@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -86,18 +86,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -126,8 +126,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -167,13 +168,12 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the grantee role in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the grantee role in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'accountRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: accountRole is immutable; to change it, create a new resource
               accountRoleRef:
-                description: Reference to the grantee AccountRole resource. Alternative to accountRole. Can't be changed.
+                description: Reference to the grantee AccountRole resource. Alternative to accountRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -190,17 +190,15 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'accountRoleRef can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: accountRoleRef is immutable; to change it, create a new resource
               onAccount:
                 type: boolean
-                description: Set to true to grant the privileges on the account itself. Can't be changed.
+                description: Set to true to grant the privileges on the account itself. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onAccount can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onAccount is immutable; to change it, create a new resource
               onAccountObject:
-                description: Grants the privileges on an account-level object. Can't be changed.
+                description: Grants the privileges on an account-level object. Immutable.
                 properties:
                   objectType:
                     description: Type of the object.
@@ -255,14 +253,12 @@ spec:
                 - objectType
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of objectName and objectRef
+                - message: exactly one of objectName and objectRef must be set
                   rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) == 1'
                 - rule: self == oldSelf
-                  message: 'onAccountObject can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: onAccountObject is immutable; to change it, create a new resource
               onSchema:
-                description: Grants the privileges on one schema, or on all existing or future schemas in a database. Can't
-                  be changed.
+                description: Grants the privileges on one schema, or on all existing or future schemas in a database. Immutable.
                 properties:
                   schemaName:
                     maxLength: 1024
@@ -270,7 +266,7 @@ spec:
                     type: string
                     description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   schemaRef:
-                    description: Reference to a Schema resource. Alternative to schemaName. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to schemaName. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -287,8 +283,7 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and
-                        delete this one when it isn''t needed'
+                      message: schemaRef is immutable; to change it, create a new resource
                   allSchemasInDatabase:
                     maxLength: 255
                     minLength: 1
@@ -297,7 +292,7 @@ spec:
                     description: Selects all existing schemas in this database. Case-sensitive. Each schema gets a separate
                       grant, and new schemas get theirs at the next resync.
                   allSchemasInDatabaseRef:
-                    description: Reference to a Database resource. Alternative to allSchemasInDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to allSchemasInDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -314,8 +309,7 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'allSchemasInDatabaseRef can''t be changed: it is part of what the object is; make another
-                        resource, and delete this one when it isn''t needed'
+                      message: allSchemasInDatabaseRef is immutable; to change it, create a new resource
                   futureSchemasInDatabase:
                     maxLength: 255
                     minLength: 1
@@ -323,7 +317,7 @@ spec:
                     type: string
                     description: Selects future schemas in this database. Case-sensitive.
                   futureSchemasInDatabaseRef:
-                    description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -340,33 +334,30 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'futureSchemasInDatabaseRef can''t be changed: it is part of what the object is; make another
-                        resource, and delete this one when it isn''t needed'
+                      message: futureSchemasInDatabaseRef is immutable; to change it, create a new resource
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of schemaName, schemaRef, allSchemasInDatabase, allSchemasInDatabaseRef, futureSchemasInDatabase
-                    and futureSchemasInDatabaseRef
+                - message: exactly one of schemaName, schemaRef, allSchemasInDatabase, allSchemasInDatabaseRef, futureSchemasInDatabase
+                    and futureSchemasInDatabaseRef must be set
                   rule: '(has(self.schemaName) ? 1 : 0) + (has(self.schemaRef) ? 1 : 0) + (has(self.allSchemasInDatabase)
                     ? 1 : 0) + (has(self.allSchemasInDatabaseRef) ? 1 : 0) + (has(self.futureSchemasInDatabase) ? 1 : 0) +
                     (has(self.futureSchemasInDatabaseRef) ? 1 : 0) == 1'
                 - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
-                  message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .schemaRef
                 - rule: has(self.allSchemasInDatabaseRef) == has(oldSelf.allSchemasInDatabaseRef)
-                  message: 'allSchemasInDatabaseRef can''t be added or removed: it is part of what the object is; make another
-                    resource, and delete this one when it isn''t needed'
+                  message: allSchemasInDatabaseRef is immutable and cannot be added or removed; to change it, create a new
+                    resource
                   fieldPath: .allSchemasInDatabaseRef
                 - rule: has(self.futureSchemasInDatabaseRef) == has(oldSelf.futureSchemasInDatabaseRef)
-                  message: 'futureSchemasInDatabaseRef can''t be added or removed: it is part of what the object is; make
-                    another resource, and delete this one when it isn''t needed'
+                  message: futureSchemasInDatabaseRef is immutable and cannot be added or removed; to change it, create a
+                    new resource
                   fieldPath: .futureSchemasInDatabaseRef
                 - rule: self == oldSelf
-                  message: 'onSchema can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onSchema is immutable; to change it, create a new resource
               onSchemaObject:
                 description: Grants the privileges on one schema-level object, or on all existing or future objects of a type.
-                  Can't be changed.
+                  Immutable.
                 properties:
                   objectType:
                     enum:
@@ -546,7 +537,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -563,15 +554,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -588,22 +578,19 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                     required:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1
                         : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                   future:
                     description: Selects future objects of a type.
@@ -665,7 +652,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -682,15 +669,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -707,22 +693,19 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                     required:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1
                         : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                   inherited:
                     description: Selects existing and future objects of a type with a single inherited grant, which does not
@@ -786,7 +769,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -803,15 +786,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -828,8 +810,7 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                       inAccount:
                         type: boolean
                         description: Selects the objects in every database of the account. Supported for account roles only.
@@ -837,75 +818,65 @@ spec:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inAccount, inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inAccount, inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inAccount) ? 1 : 0) + (has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1
                         : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - fieldPath: .inAccount
                       message: inAccount is true or left out
                       rule: '!has(self.inAccount) || self.inAccount'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of objectType, all, future and inherited
+                - message: exactly one of objectType, all, future and inherited must be set
                   rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) + (has(self.inherited)
                     ? 1 : 0) == 1'
-                - message: set at most one of objectName and objectRef
+                - message: at most one of objectName and objectRef may be set
                   rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
                 - fieldPath: .objectName
                   message: objectType goes with objectName or objectRef
                   rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))
                 - rule: self == oldSelf
-                  message: 'onSchemaObject can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: onSchemaObject is immutable; to change it, create a new resource
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.privileges) ? 1 : 0) + (has(self.allPrivileges) ? 1 : 0) == 1'
-              message: set exactly one of privileges and allPrivileges
+              message: exactly one of privileges and allPrivileges must be set
             - rule: '!has(self.allPrivileges) || self.allPrivileges'
               message: allPrivileges is true or left out
               fieldPath: .allPrivileges
             - rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) == 1'
-              message: set exactly one of accountRole and accountRoleRef
+              message: exactly one of accountRole and accountRoleRef must be set
             - rule: '(has(self.onAccount) ? 1 : 0) + (has(self.onAccountObject) ? 1 : 0) + (has(self.onSchema) ? 1 : 0) +
                 (has(self.onSchemaObject) ? 1 : 0) == 1'
-              message: set exactly one of onAccount, onAccountObject, onSchema and onSchemaObject
+              message: exactly one of onAccount, onAccountObject, onSchema and onSchemaObject must be set
             - rule: '!has(self.onAccount) || self.onAccount'
               message: onAccount is true or left out
               fieldPath: .onAccount
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.accountRole) == has(oldSelf.accountRole)
-              message: 'accountRole can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: accountRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .accountRole
             - rule: has(self.accountRoleRef) == has(oldSelf.accountRoleRef)
-              message: 'accountRoleRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: accountRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .accountRoleRef
             - rule: has(self.onAccount) == has(oldSelf.onAccount)
-              message: 'onAccount can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onAccount is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onAccount
             - rule: has(self.onAccountObject) == has(oldSelf.onAccountObject)
-              message: 'onAccountObject can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onAccountObject is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onAccountObject
             - rule: has(self.onSchema) == has(oldSelf.onSchema)
-              message: 'onSchema can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onSchema is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchema
             - rule: has(self.onSchemaObject) == has(oldSelf.onSchemaObject)
-              message: 'onSchemaObject can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onSchemaObject is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchemaObject
           status:
             description: Most recently observed state of the object.

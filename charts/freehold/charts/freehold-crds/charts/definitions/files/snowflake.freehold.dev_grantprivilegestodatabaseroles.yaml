@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -86,18 +86,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -126,8 +126,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -166,13 +167,12 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Grantee database role, as DATABASE.ROLE. Double-quoted parts are case-sensitive. Can't be changed.
+                description: Grantee database role, as DATABASE.ROLE. Double-quoted parts are case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRole is immutable; to change it, create a new resource
               databaseRoleRef:
-                description: Reference to the grantee DatabaseRole resource. Alternative to databaseRole. Can't be changed.
+                description: Reference to the grantee DatabaseRole resource. Alternative to databaseRole. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -189,21 +189,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRoleRef can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: databaseRoleRef is immutable; to change it, create a new resource
               onDatabase:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Grants the privileges on this database, which must be the role's database. Case-sensitive. Can't
-                  be changed.
+                description: Grants the privileges on this database, which must be the role's database. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onDatabase can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onDatabase is immutable; to change it, create a new resource
               onDatabaseRef:
-                description: Reference to a Database resource. Alternative to onDatabase. Can't be changed.
+                description: Reference to a Database resource. Alternative to onDatabase. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -220,11 +217,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onDatabaseRef can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: onDatabaseRef is immutable; to change it, create a new resource
               onSchema:
-                description: Grants the privileges on one schema, or on all existing or future schemas in the database. Can't
-                  be changed.
+                description: Grants the privileges on one schema, or on all existing or future schemas in the database. Immutable.
                 properties:
                   schemaName:
                     maxLength: 1024
@@ -232,7 +227,7 @@ spec:
                     type: string
                     description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                   schemaRef:
-                    description: Reference to a Schema resource. Alternative to schemaName. Can't be changed.
+                    description: Reference to a Schema resource. Alternative to schemaName. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -249,8 +244,7 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and
-                        delete this one when it isn''t needed'
+                      message: schemaRef is immutable; to change it, create a new resource
                   allSchemasInDatabase:
                     maxLength: 255
                     minLength: 1
@@ -259,7 +253,7 @@ spec:
                     description: Selects all existing schemas in this database. Case-sensitive. Each schema gets a separate
                       grant, and new schemas get theirs at the next resync.
                   allSchemasInDatabaseRef:
-                    description: Reference to a Database resource. Alternative to allSchemasInDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to allSchemasInDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -276,8 +270,7 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'allSchemasInDatabaseRef can''t be changed: it is part of what the object is; make another
-                        resource, and delete this one when it isn''t needed'
+                      message: allSchemasInDatabaseRef is immutable; to change it, create a new resource
                   futureSchemasInDatabase:
                     maxLength: 255
                     minLength: 1
@@ -285,7 +278,7 @@ spec:
                     type: string
                     description: Selects future schemas in this database. Case-sensitive.
                   futureSchemasInDatabaseRef:
-                    description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Can't be changed.
+                    description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Immutable.
                     properties:
                       name:
                         description: Name of the resource.
@@ -302,33 +295,30 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: 'futureSchemasInDatabaseRef can''t be changed: it is part of what the object is; make another
-                        resource, and delete this one when it isn''t needed'
+                      message: futureSchemasInDatabaseRef is immutable; to change it, create a new resource
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of schemaName, schemaRef, allSchemasInDatabase, allSchemasInDatabaseRef, futureSchemasInDatabase
-                    and futureSchemasInDatabaseRef
+                - message: exactly one of schemaName, schemaRef, allSchemasInDatabase, allSchemasInDatabaseRef, futureSchemasInDatabase
+                    and futureSchemasInDatabaseRef must be set
                   rule: '(has(self.schemaName) ? 1 : 0) + (has(self.schemaRef) ? 1 : 0) + (has(self.allSchemasInDatabase)
                     ? 1 : 0) + (has(self.allSchemasInDatabaseRef) ? 1 : 0) + (has(self.futureSchemasInDatabase) ? 1 : 0) +
                     (has(self.futureSchemasInDatabaseRef) ? 1 : 0) == 1'
                 - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
-                  message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
                   fieldPath: .schemaRef
                 - rule: has(self.allSchemasInDatabaseRef) == has(oldSelf.allSchemasInDatabaseRef)
-                  message: 'allSchemasInDatabaseRef can''t be added or removed: it is part of what the object is; make another
-                    resource, and delete this one when it isn''t needed'
+                  message: allSchemasInDatabaseRef is immutable and cannot be added or removed; to change it, create a new
+                    resource
                   fieldPath: .allSchemasInDatabaseRef
                 - rule: has(self.futureSchemasInDatabaseRef) == has(oldSelf.futureSchemasInDatabaseRef)
-                  message: 'futureSchemasInDatabaseRef can''t be added or removed: it is part of what the object is; make
-                    another resource, and delete this one when it isn''t needed'
+                  message: futureSchemasInDatabaseRef is immutable and cannot be added or removed; to change it, create a
+                    new resource
                   fieldPath: .futureSchemasInDatabaseRef
                 - rule: self == oldSelf
-                  message: 'onSchema can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onSchema is immutable; to change it, create a new resource
               onSchemaObject:
                 description: Grants the privileges on one schema-level object, or on all existing or future objects of a type.
-                  Can't be changed.
+                  Immutable.
                 properties:
                   objectType:
                     enum:
@@ -508,7 +498,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -525,15 +515,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -550,22 +539,19 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                     required:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1
                         : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                   future:
                     description: Selects future objects of a type.
@@ -627,7 +613,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -644,15 +630,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -669,22 +654,19 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                     required:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1
                         : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                   inherited:
                     description: Selects existing and future objects of a type with a single inherited grant, which does not
@@ -748,7 +730,7 @@ spec:
                         type: string
                         description: Name of the database in Snowflake. Case-sensitive.
                       inDatabaseRef:
-                        description: Reference to a Database resource. Alternative to inDatabase. Can't be changed.
+                        description: Reference to a Database resource. Alternative to inDatabase. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -765,15 +747,14 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inDatabaseRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inDatabaseRef is immutable; to change it, create a new resource
                       inSchema:
                         maxLength: 1024
                         minLength: 1
                         type: string
                         description: Name of the schema, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive.
                       inSchemaRef:
-                        description: Reference to a Schema resource. Alternative to inSchema. Can't be changed.
+                        description: Reference to a Schema resource. Alternative to inSchema. Immutable.
                         properties:
                           name:
                             description: Name of the resource.
@@ -790,8 +771,7 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'inSchemaRef can''t be changed: it is part of what the object is; make another resource,
-                            and delete this one when it isn''t needed'
+                          message: inSchemaRef is immutable; to change it, create a new resource
                       inAccount:
                         type: boolean
                         description: Selects the objects in every database of the account. Supported for account roles only.
@@ -799,72 +779,62 @@ spec:
                     - objectTypePlural
                     type: object
                     x-kubernetes-validations:
-                    - message: set exactly one of inAccount, inDatabase, inDatabaseRef, inSchema and inSchemaRef
+                    - message: exactly one of inAccount, inDatabase, inDatabaseRef, inSchema and inSchemaRef must be set
                       rule: '(has(self.inAccount) ? 1 : 0) + (has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1
                         : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - fieldPath: .inAccount
                       message: inAccount is true or left out
                       rule: '!has(self.inAccount) || self.inAccount'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
-                      message: 'inDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inDatabaseRef
                     - rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)
-                      message: 'inSchemaRef can''t be added or removed: it is part of what the object is; make another resource,
-                        and delete this one when it isn''t needed'
+                      message: inSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
                       fieldPath: .inSchemaRef
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of objectType, all, future and inherited
+                - message: exactly one of objectType, all, future and inherited must be set
                   rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) + (has(self.inherited)
                     ? 1 : 0) == 1'
-                - message: set at most one of objectName and objectRef
+                - message: at most one of objectName and objectRef may be set
                   rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
                 - fieldPath: .objectName
                   message: objectType goes with objectName or objectRef
                   rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))
                 - rule: self == oldSelf
-                  message: 'onSchemaObject can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: onSchemaObject is immutable; to change it, create a new resource
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.privileges) ? 1 : 0) + (has(self.allPrivileges) ? 1 : 0) == 1'
-              message: set exactly one of privileges and allPrivileges
+              message: exactly one of privileges and allPrivileges must be set
             - rule: '!has(self.allPrivileges) || self.allPrivileges'
               message: allPrivileges is true or left out
               fieldPath: .allPrivileges
             - rule: '(has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'
-              message: set exactly one of databaseRole and databaseRoleRef
+              message: exactly one of databaseRole and databaseRoleRef must be set
             - rule: '(has(self.onDatabase) ? 1 : 0) + (has(self.onDatabaseRef) ? 1 : 0) + (has(self.onSchema) ? 1 : 0) + (has(self.onSchemaObject)
                 ? 1 : 0) == 1'
-              message: set exactly one of onDatabase, onDatabaseRef, onSchema and onSchemaObject
+              message: exactly one of onDatabase, onDatabaseRef, onSchema and onSchemaObject must be set
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.databaseRole) == has(oldSelf.databaseRole)
-              message: 'databaseRole can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRole
             - rule: has(self.databaseRoleRef) == has(oldSelf.databaseRoleRef)
-              message: 'databaseRoleRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseRoleRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRoleRef
             - rule: has(self.onDatabase) == has(oldSelf.onDatabase)
-              message: 'onDatabase can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onDatabase is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onDatabase
             - rule: has(self.onDatabaseRef) == has(oldSelf.onDatabaseRef)
-              message: 'onDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onDatabaseRef
             - rule: has(self.onSchema) == has(oldSelf.onSchema)
-              message: 'onSchema can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onSchema is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchema
             - rule: has(self.onSchemaObject) == has(oldSelf.onSchemaObject)
-              message: 'onSchemaObject can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onSchemaObject is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchemaObject
           status:
             description: Most recently observed state of the object.

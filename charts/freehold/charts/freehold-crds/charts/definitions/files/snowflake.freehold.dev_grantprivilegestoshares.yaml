@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -162,13 +163,12 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the share in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the share in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'share can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: share is immutable; to change it, create a new resource
               shareRef:
-                description: Reference to a Share resource. Alternative to share. Can't be changed.
+                description: Reference to a Share resource. Alternative to share. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -185,21 +185,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'shareRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: shareRef is immutable; to change it, create a new resource
               onDatabase:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the database to share. Case-sensitive. Supports USAGE, on one database per share. Can't
-                  be changed.
+                description: Name of the database to share. Case-sensitive. Supports USAGE, on one database per share. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onDatabase can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onDatabase is immutable; to change it, create a new resource
               onDatabaseRef:
-                description: Reference to a Database resource. Alternative to onDatabase. Can't be changed.
+                description: Reference to a Database resource. Alternative to onDatabase. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -216,20 +213,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onDatabaseRef can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: onDatabaseRef is immutable; to change it, create a new resource
               onSchema:
                 maxLength: 1024
                 minLength: 1
                 type: string
                 description: Schema to share, as DATABASE.SCHEMA. Double-quoted parts are case-sensitive. Supports USAGE.
-                  Can't be changed.
+                  Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onSchema can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onSchema is immutable; to change it, create a new resource
               onSchemaRef:
-                description: Reference to a Schema resource. Alternative to onSchema. Can't be changed.
+                description: Reference to a Schema resource. Alternative to onSchema. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -246,20 +241,17 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onSchemaRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onSchemaRef is immutable; to change it, create a new resource
               onTable:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Table of any type to share, as DATABASE.SCHEMA.TABLE. Supports SELECT and EVOLVE SCHEMA. Can't
-                  be changed.
+                description: Table of any type to share, as DATABASE.SCHEMA.TABLE. Supports SELECT and EVOLVE SCHEMA. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onTable can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onTable is immutable; to change it, create a new resource
               onTableRef:
-                description: Reference to a Table resource. Alternative to onTable. Can't be changed.
+                description: Reference to a Table resource. Alternative to onTable. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -276,20 +268,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onTableRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onTableRef is immutable; to change it, create a new resource
               onView:
                 maxLength: 1024
                 minLength: 1
                 type: string
                 description: View to share, as DATABASE.SCHEMA.VIEW. Supports SELECT. The view must be secure unless the share's
-                  secureObjectsOnly is false. Can't be changed.
+                  secureObjectsOnly is false. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onView can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onView is immutable; to change it, create a new resource
               onViewRef:
-                description: Reference to a View resource. Alternative to onView. Can't be changed.
+                description: Reference to a View resource. Alternative to onView. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -306,19 +296,17 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onViewRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onViewRef is immutable; to change it, create a new resource
               onTag:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Tag to share, as DATABASE.SCHEMA.TAG. Supports READ. Can't be changed.
+                description: Tag to share, as DATABASE.SCHEMA.TAG. Supports READ. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onTag can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: onTag is immutable; to change it, create a new resource
               onTagRef:
-                description: Reference to a Tag resource. Alternative to onTag. Can't be changed.
+                description: Reference to a Tag resource. Alternative to onTag. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -335,97 +323,79 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onTagRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onTagRef is immutable; to change it, create a new resource
               onFunction:
                 type: string
                 description: Secure function to share, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER). Supports
-                  USAGE. Can't be changed.
+                  USAGE. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onFunction can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: onFunction is immutable; to change it, create a new resource
               onAllTablesInSchema:
                 maxLength: 1024
                 minLength: 1
                 type: string
                 description: Shares all existing tables in this schema, given as DATABASE.SCHEMA. Each table gets a separate
-                  grant, and new tables get theirs at the next resync. Can't be changed.
+                  grant, and new tables get theirs at the next resync. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'onAllTablesInSchema can''t be changed: it is part of what the object is; make another resource,
-                    and delete this one when it isn''t needed'
+                  message: onAllTablesInSchema is immutable; to change it, create a new resource
             required:
             - privileges
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.share) ? 1 : 0) + (has(self.shareRef) ? 1 : 0) == 1'
-              message: set exactly one of share and shareRef
+              message: exactly one of share and shareRef must be set
             - rule: '(has(self.onDatabase) ? 1 : 0) + (has(self.onDatabaseRef) ? 1 : 0) + (has(self.onSchema) ? 1 : 0) + (has(self.onSchemaRef)
                 ? 1 : 0) + (has(self.onTable) ? 1 : 0) + (has(self.onTableRef) ? 1 : 0) + (has(self.onView) ? 1 : 0) + (has(self.onViewRef)
                 ? 1 : 0) + (has(self.onTag) ? 1 : 0) + (has(self.onTagRef) ? 1 : 0) + (has(self.onFunction) ? 1 : 0) + (has(self.onAllTablesInSchema)
                 ? 1 : 0) == 1'
-              message: set exactly one of onDatabase, onDatabaseRef, onSchema, onSchemaRef, onTable, onTableRef, onView, onViewRef,
-                onTag, onTagRef, onFunction and onAllTablesInSchema
+              message: exactly one of onDatabase, onDatabaseRef, onSchema, onSchemaRef, onTable, onTableRef, onView, onViewRef,
+                onTag, onTagRef, onFunction and onAllTablesInSchema must be set
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.share) == has(oldSelf.share)
-              message: 'share can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: share is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .share
             - rule: has(self.shareRef) == has(oldSelf.shareRef)
-              message: 'shareRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: shareRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .shareRef
             - rule: has(self.onDatabase) == has(oldSelf.onDatabase)
-              message: 'onDatabase can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onDatabase is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onDatabase
             - rule: has(self.onDatabaseRef) == has(oldSelf.onDatabaseRef)
-              message: 'onDatabaseRef can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onDatabaseRef
             - rule: has(self.onSchema) == has(oldSelf.onSchema)
-              message: 'onSchema can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onSchema is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchema
             - rule: has(self.onSchemaRef) == has(oldSelf.onSchemaRef)
-              message: 'onSchemaRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onSchemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onSchemaRef
             - rule: has(self.onTable) == has(oldSelf.onTable)
-              message: 'onTable can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: onTable is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onTable
             - rule: has(self.onTableRef) == has(oldSelf.onTableRef)
-              message: 'onTableRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onTableRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onTableRef
             - rule: has(self.onView) == has(oldSelf.onView)
-              message: 'onView can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: onView is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onView
             - rule: has(self.onViewRef) == has(oldSelf.onViewRef)
-              message: 'onViewRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onViewRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onViewRef
             - rule: has(self.onTag) == has(oldSelf.onTag)
-              message: 'onTag can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: onTag is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onTag
             - rule: has(self.onTagRef) == has(oldSelf.onTagRef)
-              message: 'onTagRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onTagRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onTagRef
             - rule: has(self.onFunction) == has(oldSelf.onFunction)
-              message: 'onFunction can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: onFunction is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onFunction
             - rule: has(self.onAllTablesInSchema) == has(oldSelf.onAllTablesInSchema)
-              message: 'onAllTablesInSchema can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: onAllTablesInSchema is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .onAllTablesInSchema
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -170,27 +171,25 @@ spec:
                 type: object
               targetType:
                 description: 'Target of the policy: ACCOUNT for all users, or USER for one user. A user''s policy overrides
-                  the account''s. Can''t be changed.'
+                  the account''s. Immutable.'
                 enum:
                 - ACCOUNT
                 - USER
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'targetType can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: targetType is immutable; to change it, create a new resource
               targetName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the user in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the user in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'targetName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: targetName is immutable; to change it, create a new resource
               targetRef:
-                description: Reference to a User resource. Alternative to targetName. Can't be changed.
+                description: Reference to a User resource. Alternative to targetName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -207,30 +206,26 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'targetRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: targetRef is immutable; to change it, create a new resource
             required:
             - targetType
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.policyName) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
-              message: set exactly one of policyName and policyRef
+              message: exactly one of policyName and policyRef must be set
             - rule: (self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))
               message: a USER needs targetName or targetRef, the ACCOUNT has neither
               fieldPath: .targetName
             - rule: '!has(self.targetName) || !has(self.targetRef)'
               message: set at most one of targetName and targetRef
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.targetName) == has(oldSelf.targetName)
-              message: 'targetName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: targetName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .targetName
             - rule: has(self.targetRef) == has(oldSelf.targetRef)
-              message: 'targetRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: targetRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .targetRef
           status:
             description: Most recently observed state of the object.

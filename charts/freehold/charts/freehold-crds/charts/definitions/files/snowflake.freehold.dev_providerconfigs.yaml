@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -72,29 +72,26 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: Account identifier in the form ORGANIZATION-ACCOUNT, or a legacy account locator. Can't be changed.
+                description: Account identifier in the form ORGANIZATION-ACCOUNT, or a legacy account locator. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'account can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: account is immutable; to change it, create a new resource
               organizationName:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: Name of the organization. Use with accountName instead of account. Can't be changed.
+                description: Name of the organization. Use with accountName instead of account. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'organizationName can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: organizationName is immutable; to change it, create a new resource
               accountName:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: Name of the account within the organization. Can't be changed.
+                description: Name of the account within the organization. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'accountName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: accountName is immutable; to change it, create a new resource
               region:
                 maxLength: 255
                 minLength: 1
@@ -127,11 +124,10 @@ spec:
                 minLength: 1
                 type: string
                 description: Login name of the user. Optional for OAuth. Must be omitted for WorkloadIdentity, where the token
-                  identifies the user. Can't be changed.
+                  identifies the user. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'user can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: user is immutable; to change it, create a new resource
               role:
                 maxLength: 255
                 minLength: 1
@@ -240,27 +236,18 @@ spec:
                     default: OIDC
                   tokenFilePath:
                     type: string
-                    description: 'Not supported: where the token is, the chart says alone: remove the field. Path of the token
-                      file.'
+                    description: 'Not supported: the chart sets the token path; remove this field. Path of the token file.'
                   audience:
                     type: string
-                    description: 'Not supported: the chart''s workloadIdentity.audience says it: remove the field. Audience
-                      of the token.'
-                  entraResource:
-                    type: string
-                    description: 'Not supported: it goes with provider Azure: remove the field. Microsoft Entra resource ID
-                      of the token. Azure only.'
+                    description: 'Not supported: use the chart value workloadIdentity.audience instead. Audience of the token.'
                 type: object
                 x-kubernetes-validations:
                 - rule: '!has(self.tokenFilePath)'
-                  message: 'NotSupported: where the token is, the chart says alone: remove the field'
+                  message: 'NotSupported: the chart sets the token path; remove this field'
                   fieldPath: .tokenFilePath
                 - rule: '!has(self.audience)'
-                  message: 'NotSupported: the chart''s workloadIdentity.audience says it: remove the field'
+                  message: 'NotSupported: use the chart value workloadIdentity.audience instead'
                   fieldPath: .audience
-                - rule: '!has(self.entraResource)'
-                  message: 'NotSupported: it goes with provider Azure: remove the field'
-                  fieldPath: .entraResource
               allowedNamespaces:
                 items:
                   maxLength: 513
@@ -461,13 +448,14 @@ spec:
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
                 type: string
-                description: Interval between shallow observations, from 10s to 24h. Defaults to the installation's setting,
-                  which is 5m unless changed.
+                description: Interval between drift checks that use SHOW only, from 10s to 24h. Defaults to the installation's
+                  setting, which is 5m unless changed.
               deepResyncInterval:
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
                 type: string
-                description: Interval between deep observations, from 1m to 168h. Defaults to 6h.
+                description: Interval between full drift checks, which also read parameters and DESCRIBE output, from 1m to
+                  168h. Defaults to 6h.
               loginTimeoutSeconds:
                 maximum: 300
                 minimum: 1
@@ -501,90 +489,84 @@ spec:
             x-kubernetes-validations:
             - rule: has(self.account) != (has(self.organizationName) && has(self.accountName)) && has(self.organizationName)
                 == has(self.accountName)
-              message: set exactly one of account, or organizationName with accountName
+              message: either account or both organizationName and accountName must be set
             - rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'', ''OAuthToken''])
                 || has(self.credentials)'
-              message: 'authenticationType KeyPair and UsernamePassword and ProgrammaticAccessToken and OAuthToken must have
-                credentials: name the Secret and the key in it in credentials.secretRef'
+              message: credentials is required when authenticationType is KeyPair or UsernamePassword or ProgrammaticAccessToken
+                or OAuthToken; set credentials.secretRef
               fieldPath: .credentials
             - rule: self.authenticationType in ['KeyPair', 'UsernamePassword', 'ProgrammaticAccessToken', 'OAuthToken'] ||
                 !has(self.credentials)
-              message: 'credentials goes with authenticationType KeyPair or UsernamePassword or ProgrammaticAccessToken or
-                OAuthToken only: remove it'
+              message: credentials may be set only when authenticationType is KeyPair or UsernamePassword or ProgrammaticAccessToken
+                or OAuthToken
               fieldPath: .credentials
             - rule: self.authenticationType in ['KeyPair'] || !has(self.credentials) || !has(self.credentials.passphraseKey)
-              message: 'credentials.passphraseKey goes with authenticationType KeyPair only: remove it'
+              message: credentials.passphraseKey may be set only when authenticationType is KeyPair
               fieldPath: .credentials
             - rule: '!(self.authenticationType in [''OAuthClientCredentials'']) || has(self.oauth)'
-              message: 'authenticationType OAuthClientCredentials must have oauth: write clientId, clientSecretRef and tokenRequestURL'
+              message: oauth is required when authenticationType is OAuthClientCredentials; set clientId, clientSecretRef
+                and tokenRequestURL
               fieldPath: .oauth
             - rule: self.authenticationType in ['OAuthClientCredentials'] || !has(self.oauth)
-              message: 'oauth goes with authenticationType OAuthClientCredentials only: remove it'
+              message: oauth may be set only when authenticationType is OAuthClientCredentials
               fieldPath: .oauth
             - rule: self.authenticationType in ['WorkloadIdentity'] || !has(self.workloadIdentity)
-              message: 'workloadIdentity goes with authenticationType WorkloadIdentity only: remove it'
+              message: workloadIdentity may be set only when authenticationType is WorkloadIdentity
               fieldPath: .workloadIdentity
             - rule: '!has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''
-              message: 'NotSupported: this release logs in by workloadIdentity.provider OIDC only'
+              message: 'NotSupported: workloadIdentity.provider must be OIDC'
               fieldPath: .workloadIdentity
             - rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'
-              message: 'authenticationType KeyPair and UsernamePassword and ProgrammaticAccessToken must have user: write
-                the login name of the user'
+              message: user is required when authenticationType is KeyPair or UsernamePassword or ProgrammaticAccessToken;
+                set it to the login name
               fieldPath: .user
             - rule: self.authenticationType != 'WorkloadIdentity' || !has(self.user)
-              message: 'WorkloadIdentity logs in as the user that Snowflake has for the token: remove user'
+              message: user must not be set when authenticationType is WorkloadIdentity; the token identifies the user
               fieldPath: .user
             - rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.oauth) || !has(self.oauth.clientSecretRef)
                 || self.credentials.secretRef.name == self.oauth.clientSecretRef.name'
-              message: 'credentials.secretRef and oauth.clientSecretRef must name the same Secret: put all that is secret
-                into one'
+              message: credentials.secretRef and oauth.clientSecretRef must name the same Secret
               fieldPath: .oauth
             - rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.proxy) || !has(self.proxy.credentialsRef)
                 || self.credentials.secretRef.name == self.proxy.credentialsRef.name'
-              message: 'credentials.secretRef and proxy.credentialsRef must name the same Secret: put all that is secret into
-                one'
+              message: credentials.secretRef and proxy.credentialsRef must name the same Secret
               fieldPath: .proxy
             - rule: '!has(self.oauth) || !has(self.oauth.clientSecretRef) || !has(self.proxy) || !has(self.proxy.credentialsRef)
                 || self.oauth.clientSecretRef.name == self.proxy.credentialsRef.name'
-              message: 'oauth.clientSecretRef and proxy.credentialsRef must name the same Secret: put all that is secret into
-                one'
+              message: oauth.clientSecretRef and proxy.credentialsRef must name the same Secret
               fieldPath: .proxy
             - rule: '!has(self.sessionParameters) || self.sessionParameters.all(name, name.matches(''^[A-Z][A-Z0-9_]*$''))'
-              message: 'sessionParameters are written in capital letters: as in LOCK_TIMEOUT'
+              message: sessionParameters names must be uppercase, such as LOCK_TIMEOUT
               fieldPath: .sessionParameters
             - rule: '!has(self.sessionParameters) || !self.sessionParameters.exists(name, name in [''ABORT_DETACHED_QUERY'',
                 ''AUTOCOMMIT'', ''CLIENT_TELEMETRY_ENABLED'', ''MULTI_STATEMENT_COUNT'', ''QUERY_TAG'', ''QUOTED_IDENTIFIERS_IGNORE_CASE'',
                 ''ROWS_PER_RESULTSET'', ''SIMULATED_DATA_SHARING_CONSUMER'', ''STATEMENT_TIMEOUT_IN_SECONDS'', ''TIMEZONE''])'
-              message: 'sessionParameters must not set ABORT_DETACHED_QUERY, AUTOCOMMIT, CLIENT_TELEMETRY_ENABLED, MULTI_STATEMENT_COUNT,
+              message: sessionParameters must not set ABORT_DETACHED_QUERY, AUTOCOMMIT, CLIENT_TELEMETRY_ENABLED, MULTI_STATEMENT_COUNT,
                 QUERY_TAG, QUOTED_IDENTIFIERS_IGNORE_CASE, ROWS_PER_RESULTSET, SIMULATED_DATA_SHARING_CONSUMER, STATEMENT_TIMEOUT_IN_SECONDS,
-                TIMEZONE: Freehold sets them or relies on them'
+                TIMEZONE; Freehold sets them or depends on their defaults
               fieldPath: .sessionParameters
             - rule: '!(has(self.host) && has(self.region))'
-              message: set host or region, not both
+              message: at most one of host and region may be set
               fieldPath: .host
             - rule: '!has(self.resyncInterval) || duration(self.resyncInterval) >= duration(''10s'') && duration(self.resyncInterval)
                 <= duration(''24h'')'
-              message: resyncInterval must be from 10s to 24h
+              message: resyncInterval must be between 10s and 24h
               fieldPath: .resyncInterval
             - rule: '!has(self.deepResyncInterval) || duration(self.deepResyncInterval) >= duration(''1m'') && duration(self.deepResyncInterval)
                 <= duration(''168h'')'
-              message: deepResyncInterval must be from 1m to 168h
+              message: deepResyncInterval must be between 1m and 168h
               fieldPath: .deepResyncInterval
             - rule: has(self.account) == has(oldSelf.account)
-              message: 'account can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: account is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .account
             - rule: has(self.organizationName) == has(oldSelf.organizationName)
-              message: 'organizationName can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: organizationName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .organizationName
             - rule: has(self.accountName) == has(oldSelf.accountName)
-              message: 'accountName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: accountName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .accountName
             - rule: has(self.user) == has(oldSelf.user)
-              message: 'user can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: user is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .user
           status:
             description: Result of the most recent login.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -88,18 +88,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -128,8 +128,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -144,15 +145,14 @@ spec:
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: Name of the resource monitor in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the resource monitor in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               creditQuota:
                 minimum: 1
                 type: integer
@@ -234,8 +234,8 @@ spec:
                 maxItems: 7
                 minItems: 1
                 type: array
-                description: 'Actions to take at percentages of creditQuota. At most 5 NOTIFY, 1 SUSPEND and 1 SUSPEND_IMMEDIATE
-                  triggers. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: Actions to take at percentages of creditQuota. At most 5 NOTIFY, 1 SUSPEND and 1 SUSPEND_IMMEDIATE
+                  triggers. Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
             required:
             - name
             type: object
@@ -247,7 +247,7 @@ spec:
               message: endTimestamp must be later than startTimestamp
               fieldPath: .endTimestamp
             - rule: '(has(self.notifyUsers) ? 1 : 0) + (has(self.notifyUserRefs) ? 1 : 0) <= 1'
-              message: set at most one of notifyUsers and notifyUserRefs
+              message: at most one of notifyUsers and notifyUserRefs may be set
             - rule: (!has(self.triggers)) || (has(self.creditQuota))
               message: 'triggers are percentages of creditQuota: set it, too'
               fieldPath: .triggers
@@ -264,8 +264,7 @@ spec:
               message: triggers names one threshold for an action twice
               fieldPath: .triggers
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
           status:
             description: Most recently observed state of the object.

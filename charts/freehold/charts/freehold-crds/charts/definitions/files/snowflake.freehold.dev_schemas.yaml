@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -87,18 +87,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -127,8 +127,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -304,14 +305,12 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Can't be changed.
+                  name. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseName is immutable; to change it, create a new resource
               databaseRef:
-                description: Reference to the Database resource that contains the schema. Alternative to databaseName. Can't
-                  be changed.
+                description: Reference to the Database resource that contains the schema. Alternative to databaseName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -328,22 +327,20 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRef is immutable; to change it, create a new resource
               name:
-                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               transient:
                 type: boolean
-                description: 'Creates a transient schema, which has no Fail-safe and at most 1 day of Time Travel. A change
-                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: Creates a transient schema, which has no Fail-safe and at most 1 day of Time Travel. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               managedAccess:
                 type: boolean
                 description: Enables managed access. The schema owner then manages grants on objects in the schema, and object
@@ -357,8 +354,8 @@ spec:
                 description: Comment on the schema.
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the schema, as a map from tag name to value.'
+                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the schema, as a
+                  map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -366,33 +363,30 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'
-              message: set exactly one of databaseRef and databaseName
+              message: exactly one of databaseRef and databaseName must be set
             - rule: self.name != 'INFORMATION_SCHEMA'
               message: INFORMATION_SCHEMA is reserved by Snowflake
               fieldPath: .name
             - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
-              message: set at most one of externalVolume and externalVolumeRef
+              message: at most one of externalVolume and externalVolumeRef may be set
             - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
                 <= 1'
               message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
               fieldPath: .dataRetentionTimeInDays
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: '!has(self.externalVolumeRef)'
               message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'
               fieldPath: .externalVolumeRef
             - rule: has(self.databaseName) == has(oldSelf.databaseName)
-              message: 'databaseName can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseName
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
-              message: 'databaseRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
             - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
+              message: 'NotSupported: create a TagAssociation for each tag value instead'
               fieldPath: .tags
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -303,23 +304,22 @@ spec:
                 description: Allows procedures to write to the console.
               name:
                 description: Name of the database in Snowflake. Case-sensitive. Use the name of the primary so that views
-                  with qualified references keep working. Can't be changed.
+                  with qualified references keep working. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               transient:
                 type: boolean
-                description: 'Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel. A change
-                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               asReplicaOf:
-                description: 'Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Quote the parts as in SQL. The primary''s
-                  account must allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Some changes need
-                  the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Quote the parts as in SQL. The primary's
+                  account must allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Some changes require
+                  the freehold.dev/force-new annotation, which drops and recreates the object.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -339,14 +339,13 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
-              message: set at most one of externalVolume and externalVolumeRef
+              message: at most one of externalVolume and externalVolumeRef may be set
             - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
                 <= 1'
               message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
               fieldPath: .dataRetentionTimeInDays
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: '!has(self.externalVolumeRef)'
               message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -299,15 +300,14 @@ spec:
                 type: boolean
                 description: Allows procedures to write to the console.
               name:
-                description: Name of the database in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the database in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               fromShare:
                 maxLength: 1024
                 minLength: 1
@@ -319,20 +319,18 @@ spec:
                 minLength: 1
                 type: string
                 description: Global name of the source listing, such as GZTSZ290BVA2. Cannot be combined with parameters or
-                  a comment. Snowflake does not report the listing, so an adopted database may come from any share. Can't
-                  be changed.
+                  a comment. Snowflake does not report the listing, so an adopted database may come from any share. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'fromListing can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: fromListing is immutable; to change it, create a new resource
               comment:
                 maxLength: 1000000
                 type: string
                 description: Comment on the database.
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the database, as a map from tag name to value.'
+                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the database, as
+                  a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -340,10 +338,9 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.fromShare) ? 1 : 0) + (has(self.fromListing) ? 1 : 0) == 1'
-              message: set exactly one of fromShare and fromListing
+              message: exactly one of fromShare and fromListing must be set
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: '!has(self.dataRetentionTimeInDays)'
               message: 'NotSupported: it has no effect on what belongs to another account: leave it out'
@@ -358,11 +355,10 @@ spec:
               message: 'NotSupported: it has no effect on what belongs to another account: leave it out'
               fieldPath: .metricLevel
             - rule: has(self.fromListing) == has(oldSelf.fromListing)
-              message: 'fromListing can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: fromListing is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .fromListing
             - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
+              message: 'NotSupported: create a TagAssociation for each tag value instead'
               fieldPath: .tags
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -88,18 +88,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -128,8 +128,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -144,16 +145,14 @@ spec:
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: Name of the user in Snowflake. Case-sensitive. Dots are treated as part of the name. Can't be
-                  changed.
+                description: Name of the user in Snowflake. Case-sensitive. Dots are treated as part of the name. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               password:
                 description: Secret key that contains the password. The password is set again when the value changes or the
                   user has no password.
@@ -429,8 +428,8 @@ spec:
                   type: string
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the user, as a map from tag name to value.'
+                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the user, as a map
+                  from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -452,15 +451,15 @@ spec:
               message: 'mustChangePassword true needs a password: name the Secret that holds the first one'
               fieldPath: .mustChangePassword
             - rule: '(has(self.rsaPublicKey) ? 1 : 0) + (has(self.rsaPublicKeyValue) ? 1 : 0) <= 1'
-              message: set at most one of rsaPublicKey and rsaPublicKeyValue
+              message: at most one of rsaPublicKey and rsaPublicKeyValue may be set
             - rule: '(has(self.rsaPublicKey2) ? 1 : 0) + (has(self.rsaPublicKey2Value) ? 1 : 0) <= 1'
-              message: set at most one of rsaPublicKey2 and rsaPublicKey2Value
+              message: at most one of rsaPublicKey2 and rsaPublicKey2Value may be set
             - rule: '(has(self.defaultRole) ? 1 : 0) + (has(self.defaultRoleRef) ? 1 : 0) <= 1'
-              message: set at most one of defaultRole and defaultRoleRef
+              message: at most one of defaultRole and defaultRoleRef may be set
             - rule: '(has(self.defaultWarehouse) ? 1 : 0) + (has(self.defaultWarehouseRef) ? 1 : 0) <= 1'
-              message: set at most one of defaultWarehouse and defaultWarehouseRef
+              message: at most one of defaultWarehouse and defaultWarehouseRef may be set
             - rule: '(has(self.networkPolicy) ? 1 : 0) + (has(self.networkPolicyRef) ? 1 : 0) <= 1'
-              message: set at most one of networkPolicy and networkPolicyRef
+              message: at most one of networkPolicy and networkPolicyRef may be set
             - rule: '!has(self.parameters) || !(''NETWORK_POLICY'' in self.parameters)'
               message: the network policy of a user is set by networkPolicy, not among the parameters
               fieldPath: .parameters
@@ -479,14 +478,13 @@ spec:
                 ''TIMESTAMP_TZ_OUTPUT_FORMAT'', ''TIMEZONE'', ''TIME_INPUT_FORMAT'', ''TIME_OUTPUT_FORMAT'', ''TRACE_LEVEL'',
                 ''TRANSACTION_ABORT_ON_ERROR'', ''TRANSACTION_DEFAULT_ISOLATION_LEVEL'', ''TWO_DIGIT_CENTURY_START'', ''UNSUPPORTED_DDL_ACTION'',
                 ''USE_CACHED_RESULT'', ''WEEK_OF_YEAR_POLICY'', ''WEEK_START''])'
-              message: parameters holds what is no parameter that can be set here; names are in upper case
+              message: parameters contains an unsupported parameter; names must be uppercase
               fieldPath: .parameters
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
+              message: 'NotSupported: create a TagAssociation for each tag value instead'
               fieldPath: .tags
           status:
             description: Most recently observed state of the object.

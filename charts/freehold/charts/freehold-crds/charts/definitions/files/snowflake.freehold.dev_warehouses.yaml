@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -86,18 +86,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -126,8 +126,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -142,15 +143,14 @@ spec:
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: Name of the warehouse in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the warehouse in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               warehouseType:
                 enum:
                 - STANDARD
@@ -158,9 +158,9 @@ spec:
                 - ADAPTIVE
                 - INTERACTIVE
                 type: string
-                description: 'Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place
-                  to or from INTERACTIVE. Some changes need the annotation freehold.dev/force-new: the object is dropped and
-                  created again.'
+                description: Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place
+                  to or from INTERACTIVE. Some changes require the freehold.dev/force-new annotation, which drops and recreates
+                  the object.
               warehouseSize:
                 enum:
                 - XSMALL
@@ -346,8 +346,8 @@ spec:
                 type: object
               tags:
                 type: object
-                description: 'Not supported: declare a TagAssociation for each tag value, so that each has one owner. Tags
-                  on the warehouse, as a map from tag name to value.'
+                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the warehouse, as
+                  a map from tag name to value.'
                 additionalProperties:
                   type: string
             required:
@@ -361,11 +361,11 @@ spec:
               message: minClusterCount above 1 needs maxClusterCount, which is 1 by itself
               fieldPath: .minClusterCount
             - rule: '(has(self.generation) ? 1 : 0) + (has(self.resourceConstraint) ? 1 : 0) <= 1'
-              message: set at most one of generation and resourceConstraint
+              message: at most one of generation and resourceConstraint may be set
             - rule: '(has(self.resourceMonitor) ? 1 : 0) + (has(self.resourceMonitorRef) ? 1 : 0) <= 1'
-              message: set at most one of resourceMonitor and resourceMonitorRef
+              message: at most one of resourceMonitor and resourceMonitorRef may be set
             - rule: '(has(self.fallbackWarehouse) ? 1 : 0) + (has(self.fallbackWarehouseRef) ? 1 : 0) <= 1'
-              message: set at most one of fallbackWarehouse and fallbackWarehouseRef
+              message: at most one of fallbackWarehouse and fallbackWarehouseRef may be set
             - rule: (!has(self.generation)) || (!has(self.warehouseType) || (has(self.warehouseType) && self.warehouseType
                 == 'STANDARD'))
               message: generation needs warehouseType STANDARD
@@ -483,11 +483,10 @@ spec:
               message: an interactive warehouse has at most 10 clusters
               fieldPath: .maxClusterCount
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: '!has(self.tags)'
-              message: 'NotSupported: declare a TagAssociation for each tag value, so that each has one owner'
+              message: 'NotSupported: create a TagAssociation for each tag value instead'
               fieldPath: .tags
           status:
             description: Most recently observed state of the object.

@@ -97,7 +97,7 @@ def split_in_schema(text: str) -> tuple[str, ...]:
 def _split_exactly(text: str, form: str) -> tuple[str, ...]:
     parts = split(text)
     if len(parts) != form.count(".") + 1:
-        raise InvalidName(f"{text!r} must be a fully qualified name with {form}")
+        raise InvalidName(f"must be a fully qualified name with {form}, not {text!r}")
     return parts
 
 

@@ -135,7 +135,9 @@ async def test_reference_chain_across_namespaces_resolves_from_specs_only(kube: 
 async def test_referenced_schema_must_be_in_specified_database(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "b", spec={"name": "S", "databaseName": "D"})
     assert await names(kube, stub_kinds.TABLE, name="T", schemaRef={"name": "s"}, databaseName="D") == ['"D"."S"."T"']
-    with pytest.raises(InvalidName, match=r"Schema b/s in spec\.schemaRef is in database 'D', but the spec names database 'E'"):
+    with pytest.raises(
+        InvalidName, match=r"Schema b/s in spec\.schemaRef is in database 'D', but the spec names database 'E'"
+    ):
         await names(kube, stub_kinds.TABLE, name="T", schemaRef={"name": "s"}, databaseName="E")
 
 

@@ -236,7 +236,7 @@ class _Parser:
             return self._structured(self._take().upper())
         type_name = self._keyword()
         if type_name in _REJECTED_TYPES:
-            raise InvalidDataType(f"invalid data type {self._text!r}: {_REJECTED_TYPES[type_name]}")
+            raise InvalidDataType(f"{_REJECTED_TYPES[type_name]} (in {self._text!r})")
         specified = self._numbers()
         family = _FAMILIES.get(type_name)
         if family is None:

@@ -35,7 +35,11 @@ ERROR_CASES = [
     ("TableConstraint", {"properties": {"validate": True}}, "spec.properties.validate: must be false"),
     ("TableConstraint", {"properties": {"enable": False, "rely": True}}, None),
     ("TagAssociation", {"objectType": "SCHEMA", "objectName": "S"}, "spec.objectName: 'S' must be DATABASE.NAME"),
-    ("TagAssociation", {"objectType": "TABLE", "objectName": "T"}, "spec.objectName: must be a fully qualified name with three"),
+    (
+        "TagAssociation",
+        {"objectType": "TABLE", "objectName": "T"},
+        "spec.objectName: must be a fully qualified name with three",
+    ),
     ("TagAssociation", {"objectType": "FUNCTION", "objectName": "D.S.F"}, "spec.objectName: a function is named with"),
     ("MaskingPolicyApplication", {"usingColumns": ["D", "C"]}, "spec.usingColumns: the first entry must be the masked"),
     ("NetworkPolicy", {"blockedIPList": ["192.0.2.1"]}, "spec.allowedIPList: a policy that allows nothing"),
@@ -50,7 +54,11 @@ ERROR_CASES = [
         "spec.blockedIPList[0]: 0.0.0.0/0 is every",
     ),
     ("NetworkPolicy", {"allowedIPList": ["0.0.0.0/0"]}, None),
-    ("NetworkPolicy", {"allowedNetworkRuleList": ["R"]}, "spec.allowedNetworkRuleList[0]: must be a fully qualified name with"),
+    (
+        "NetworkPolicy",
+        {"allowedNetworkRuleList": ["R"]},
+        "spec.allowedNetworkRuleList[0]: must be a fully qualified name with",
+    ),
 ]
 
 

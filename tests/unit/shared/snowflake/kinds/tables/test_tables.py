@@ -86,7 +86,11 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
         ([column_a(default="1, b INT")], {}, "spec.columns[0].default: must be a single expression"),
         ([column_a(expression="1) --")], {}, "spec.columns[0].expression: unmatched ) on line 1"),
         ([column_a(sequence="S.SEQ")], {}, "spec.columns[0].sequence: must be a fully qualified name with three parts"),
-        ([column_a(maskingPolicy={"policy": "P"})], {}, "spec.columns[0].maskingPolicy.policy: must be a fully qualified name"),
+        (
+            [column_a(maskingPolicy={"policy": "P"})],
+            {},
+            "spec.columns[0].maskingPolicy.policy: must be a fully qualified name",
+        ),
         (
             [column_a(maskingPolicy={**POLICY, "using": ["B"]})],
             {},

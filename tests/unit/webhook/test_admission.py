@@ -266,7 +266,7 @@ async def test_invalid_deletion_confirmation_warns(env: AdmissionEnv) -> None:
     spec = {"authenticationType": "KeyPair", "account": "ACME-PROD", "user": "U"}
     result = await env.submit("ProviderConfig", "a", "p", spec, annotations={CONFIRMED_UNTIL: "tomorrow"})
     assert result.outcome is Outcome.ALLOWED
-    assert f"annotation {CONFIRMED_UNTIL} invalid time 'tomorrow'" in result.warnings[-1]
+    assert f"annotation {CONFIRMED_UNTIL}: invalid time 'tomorrow'" in result.warnings[-1]
 
 
 async def test_unverified_provider_creates_no_claim(env: AdmissionEnv) -> None:

@@ -132,7 +132,7 @@ async def test_ambiguous_data_type_is_denied_with_alternative(env: IdentityEnv) 
         (
             MASKING_POLICY,
             {"name": "P", "body": "val; DROP TABLE t", **IN_SCHEMA},
-            "spec.body: ; in line 1 ends an expression",
+            "spec.body: unexpected semicolon on line 1",
         ),
         (
             MASKING_POLICY,

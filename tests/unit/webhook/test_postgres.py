@@ -154,7 +154,7 @@ async def test_unreadable_class_is_undecided(env: PostgresAdmissionEnv) -> None:
     env.put("PostgresClusterClass", "newer", "", {**CLASS, "sharding": {}})
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "newer"})
     assert result.outcome is Outcome.UNDECIDED
-    assert "has a spec that this release cannot parse" in result.message
+    assert "has a spec that this release can't read" in result.message
 
 
 async def test_database_with_missing_cluster_is_undecided(env: PostgresAdmissionEnv) -> None:

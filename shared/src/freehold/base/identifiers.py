@@ -67,7 +67,7 @@ def split(text: str) -> tuple[str, ...]:
         if text[position] != ".":
             break
         position += 1
-    raise InvalidName(f"invalid identifier {text!r}; enclose parts with special characters in double quotes")
+    raise InvalidName(f"invalid identifier {text!r}")
 
 
 def split_signature(text: str) -> tuple[str, ...]:

@@ -55,5 +55,5 @@ def test_equivalent_schedules_are_equal() -> None:
 
 
 def test_error_names_invalid_cron_field() -> None:
-    with pytest.raises(InvalidSchedule, match="'25' is no hour"):
+    with pytest.raises(InvalidSchedule, match="invalid hour '25'"):
         parse_schedule("USING CRON 0 25 * * * UTC")

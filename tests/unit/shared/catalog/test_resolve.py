@@ -54,7 +54,7 @@ async def test_references_resolve_across_namespaces(kube: MemoryKube) -> None:
 
 
 async def test_spec_without_container_is_rejected(kube: MemoryKube) -> None:
-    with pytest.raises(InvalidName, match="neither databaseName nor databaseRef"):
+    with pytest.raises(InvalidName, match="one of databaseName and databaseRef must be set"):
         await schema(kube, "a")
 
 
@@ -226,4 +226,4 @@ def test_long_error_list_is_truncated_with_count() -> None:
 
     assert described(1) == "authenticationType: Field required; field0: Extra inputs are not permitted"
     assert described(10).endswith("field3: Extra inputs are not permitted; and 6 more")
-    assert described(150_000) == "150001 faults"
+    assert described(150_000) == "150001 validation errors"

@@ -225,7 +225,7 @@ async def test_listener_exception_does_not_stop_reflector(
     await until(reflector.synced.is_set)
     task.cancel()
     assert names(reflector) == ["a", "b"]
-    assert "handling a change of Secret n/a failed" in caplog.text
+    assert "failed to handle a change of Secret n/a" in caplog.text
 
 
 async def test_managed_fields_and_last_applied_annotation_are_stripped(kube: KubeClient, script: Script) -> None:

@@ -183,7 +183,7 @@ SESSION_PARAMETERS: Mapping[str, Codec] = {
 
 PARAMETER_NAMES = NamesByKey(
     {
-        # $current and $public stand for schemas of the session's database.
+        # $current and $public refer to schemas of the session's database.
         "SEARCH_PATH": Names("SCHEMA", "use", lambda text: () if text.startswith("$") else split(text), listed=True),
         "SIMULATED_DATA_SHARING_CONSUMER": Names("ACCOUNT", "use", split),
     }

@@ -104,5 +104,5 @@ async def test_invalid_confirmation_records_one_event_per_value(env: ProviderCon
         metadata["annotations"] = {CONFIRMED_UNTIL: value}
         await env.reconcile()
         assert len(conditions()) == count
-    assert conditions()[0].startswith(f"annotation {CONFIRMED_UNTIL} invalid time 'tomorrow'")
-    assert conditions()[0].endswith("write it as 2006-01-02T15:04:05Z")
+    assert conditions()[0].startswith(f"annotation {CONFIRMED_UNTIL}: invalid time 'tomorrow'")
+    assert conditions()[0].endswith("such as 2006-01-02T15:04:05Z")

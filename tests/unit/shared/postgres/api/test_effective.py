@@ -136,7 +136,7 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
     ),
     "backups without schedule": ({}, {}, {"backup": {"enabled": True}}, "spec.backup.schedule: required"),
     "backups without destination": (NIGHTLY, {"backup": None}, {}, "has no backup destination"),
-    "invalid hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "'25' is no hour"),
+    "invalid hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "invalid hour '25'"),
     "recovery without source": (
         {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "the class has no object storage"
     ),

@@ -28,7 +28,7 @@ def test_quantity_is_parsed(text: str, value: Decimal | int) -> None:
 
 @pytest.mark.parametrize("text", ["", "Gi", "1 Gi", "-1", "1gi", "1Kib", "1e", "1.2.3", "٣"])
 def test_invalid_quantity_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="invalid quantity .*; use a number with a suffix"):
+    with pytest.raises(ValueError, match=r"invalid quantity .*; use a number with a suffix"):
         quantity.parse_quantity(text)
 
 

@@ -87,8 +87,8 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
 @pytest.mark.parametrize(
     ("diff", "expected"),
     [
-        (FieldDiff("", "ours", "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is "ours" now'),
-        (FieldDiff("", None, "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is reset now'),
+        (FieldDiff("", "ours", "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is now "ours"'),
+        (FieldDiff("", None, "theirs", Change.ALTER, field=COMMENT), 'comment was "theirs", is now reset'),
         (
             FieldDiff("[A]", "x", None, Change.ALTER, message="is declared, and missing", field=COMMENT),
             "comment[A] was added",

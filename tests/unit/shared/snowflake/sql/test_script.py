@@ -68,7 +68,7 @@ def test_hash_ignores_case_whitespace_and_comments() -> None:
 )
 def test_destructive_statement_is_rejected_unless_allowed(text: str, keywords: str) -> None:
     (error,) = script.script_errors(text, allow_destructive=False)
-    assert f"holds {keywords}, which may destroy data" in error
+    assert f"contains {keywords}, which may destroy data" in error
     assert list(script.script_errors(text, allow_destructive=True)) == []
 
 

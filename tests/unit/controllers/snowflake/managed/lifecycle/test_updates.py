@@ -31,7 +31,7 @@ async def test_uncorrectable_drift_is_reported_until_corrected() -> None:
     await env.settle()
     assert "DriftDetected" not in env.conditions
     assert env.reason == "Available"
-    assert ("DriftCorrected", 'comment was "theirs", is "ours" now') in env.events
+    assert ("DriftCorrected", 'comment was "theirs", is now "ours"') in env.events
 
 
 async def test_detect_only_drift_is_not_corrected_by_unrelated_change() -> None:

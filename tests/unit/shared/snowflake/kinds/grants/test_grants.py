@@ -394,7 +394,7 @@ def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any
     (error,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
     assert error.startswith("spec.allPrivileges: ")
     assert expected in error
-    with pytest.raises(InvalidName, match="grant on each object"):
+    with pytest.raises(InvalidName, match="list each privilege"):
         binding_names("GrantPrivilegesToAccountRole", spec)
 
 

@@ -64,12 +64,12 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
     ("fields", "error"),
     [
         ({"schedule": "5 SECONDS"}, "spec.schedule: interval '5 SECONDS' must be between"),
-        ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: 'USING CRON * * * * UTC' is no schedule"),
+        ({"schedule": "USING CRON * * * * UTC"}, "spec.schedule: invalid schedule 'USING CRON * * * * UTC'"),
         ({"config": "[1]"}, "spec.config: must be a JSON object"),
         ({"config": "{"}, "spec.config: invalid JSON"),
         ({"config": '{"a": "$$"}'}, "spec.config: must not contain $$"),
-        ({"sqlStatement": "SELECT 1; DROP TABLE T"}, "spec.sqlStatement: ; in line 1 ends a statement"),
-        ({"when": "TRUE AS SELECT 1;"}, "spec.when: ; in line 1 ends an expression"),
+        ({"sqlStatement": "SELECT 1; DROP TABLE T"}, "spec.sqlStatement: unexpected semicolon on line 1"),
+        ({"when": "TRUE AS SELECT 1;"}, "spec.when: unexpected semicolon on line 1"),
     ],
 )
 def test_invalid_task_is_rejected(fields: dict[str, Any], error: str) -> None:

@@ -137,7 +137,11 @@ ERROR_CASES = [
         "spec.arguments[1].defaultValue: required",
     ),
     (FUNCTION, {"arguments": [{**X, "type": "TIMESTAMP"}]}, "spec.arguments[0].type: TIMESTAMP depends on"),
-    (FUNCTION, {"arguments": [{**X, "defaultValue": "1) --"}]}, "spec.arguments[0].defaultValue: ) in line 1"),
+    (
+        FUNCTION,
+        {"arguments": [{**X, "defaultValue": "1) --"}]},
+        "spec.arguments[0].defaultValue: unmatched ) on line 1",
+    ),
     (FUNCTION, {"returns": "TABLE (A BLOB)"}, "spec.returns: Snowflake does not support BLOB"),
     (FUNCTION, {"arguments": [{"name": f"A{n:0200}", "type": "FLOAT"} for n in range(50)]}, "the limit is 9800"),
     (FUNCTION, {"memoizable": True, "returns": "VARIANT"}, "spec.memoizable: a function that returns V"),
@@ -149,7 +153,7 @@ ERROR_CASES = [
     (FUNCTION, {"memoizable": True, "returns": "TABLE (A INT)"}, "spec.memoizable: a function that"),
     (FUNCTION, {"body": "SELECT 1;\n"}, "spec.body: must be a single expression or query; remove the trailing"),
     (FUNCTION, {"body": "a\0"}, "spec.body: must not contain a NUL character"),
-    (FUNCTION, {"body": " \n"}, "spec.body: it is empty"),
+    (FUNCTION, {"body": " \n"}, "spec.body: must not be empty"),
     (KINDS["FunctionJavascript"], {"returns": "INT"}, "spec.returns: JavaScript does not support NUMBER; use FLOAT"),
     (KINDS["FunctionJavascript"], {"arguments": [{"name": "T", "type": "TIME"}]}, "spec.arguments[0].type: JavaScript"),
     (

@@ -97,7 +97,7 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
             "spec.columns[0].maskingPolicy.using: the first column",
         ),
         ([column_a(previousName="A")], {}, "spec.columns[0].previousName: A is already used as a name"),
-        ([column_a()], {"clusterBy": ["A; DROP"]}, "spec.clusterBy[0]: ; in line 1 ends an expression"),
+        ([column_a()], {"clusterBy": ["A; DROP"]}, "spec.clusterBy[0]: unexpected semicolon on line 1"),
         (
             [column_a()],
             {"searchOptimization": ["NEAR(A)"]},

@@ -268,9 +268,9 @@ def test_resource_names_must_be_usable_for_child_objects(control_plane: ControlP
 
 def test_kubectl_explains_fields(control_plane: ControlPlane) -> None:
     storage = control_plane.kubectl("explain", "postgresclusters.spec.storage").stdout
-    assert "Size of each server's volume. It can only grow." in " ".join(storage.split())
+    assert "Size of each instance's data volume. It cannot be decreased." in " ".join(storage.split())
     databases = control_plane.kubectl("explain", "postgresdatabases.spec.databases.readOnlyRole").stdout
-    assert "Whether there is a role that only reads." in databases
+    assert "Creates a read-only role." in databases
 
 
 def test_postgres_category_lists_clusters_and_databases(control_plane: ControlPlane, namespace: str) -> None:

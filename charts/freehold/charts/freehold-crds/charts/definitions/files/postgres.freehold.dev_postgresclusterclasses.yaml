@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -68,18 +68,16 @@ spec:
             description: Default settings and provisioner configuration for PostgresClusters.
             properties:
               provisioner:
-                description: Operator that runs the clusters. The only value is postgresql.cnpg.io (CloudNativePG). Can't
-                  be changed.
+                description: Operator that runs the clusters. The only value is postgresql.cnpg.io (CloudNativePG). Immutable.
                 type: string
                 enum:
                 - postgresql.cnpg.io
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'provisioner can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: provisioner is immutable; to change it, create a new resource
               config:
                 description: Default settings, which clusters may override. Existing clusters depend on them, so create a
-                  new class to use other defaults. Can't be changed.
+                  new class to use other defaults. Immutable.
                 properties:
                   instances:
                     description: Number of PostgreSQL instances, from 1 to 10. One is the primary and the rest are standbys.
@@ -285,8 +283,7 @@ spec:
                   rule: '!has(self.monitoring) || !has(self.monitoring.connectionPoolerMetrics) || !self.monitoring.connectionPoolerMetrics.enabled
                     || has(self.connectionPooler) && has(self.connectionPooler.enabled) && self.connectionPooler.enabled'
                 - rule: self == oldSelf
-                  message: 'config can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: config is immutable; to change it, create a new resource
                 default:
                   instances: 1
                   storage: 50Gi
@@ -829,8 +826,7 @@ spec:
               message: config.backup.enabled requires cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore
               fieldPath: .config
             - rule: has(self.config) == has(oldSelf.config)
-              message: 'config can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: config is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .config
             - rule: '!has(self.tls)'
               message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -232,14 +232,13 @@ spec:
                 - number
                 type: object
               class:
-                description: Name of the PostgresClusterClass. Can't be changed.
+                description: Name of the PostgresClusterClass. Immutable.
                 maxLength: 253
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'class can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: class is immutable; to change it, create a new resource
               clusterDeletionPolicy:
                 description: Whether the instances and their data are deleted or retained when the resource is deleted. Defaults
                   to Retain.
@@ -289,7 +288,7 @@ spec:
                     description: ConfigMap keys that contain additional metrics queries in CloudNativePG format.
                 type: object
               bootstrapFrom:
-                description: Source of the cluster's initial data. By default the cluster starts empty. Can't be changed.
+                description: Source of the cluster's initial data. By default the cluster starts empty. Immutable.
                 properties:
                   volumeSnapshot:
                     description: Restores from VolumeSnapshots.
@@ -388,7 +387,7 @@ spec:
                       rule: self.type != 'name' || !has(self.value) || self.value.matches(r'^[^\x00-\x1f\x7f]{1,63}$')
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of volumeSnapshot, objectStorage and cluster
+                - message: exactly one of volumeSnapshot, objectStorage and cluster must be set
                   rule: '(has(self.volumeSnapshot) ? 1 : 0) + (has(self.objectStorage) ? 1 : 0) + (has(self.cluster) ? 1 :
                     0) == 1'
                 - fieldPath: .recoveryTarget
@@ -403,10 +402,9 @@ spec:
                     a backup
                   rule: '!has(self.recoveryTarget) || !has(self.objectStorage) || self.recoveryTarget.type in [''time'', ''lsn'']'
                 - rule: self == oldSelf
-                  message: 'bootstrapFrom can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: bootstrapFrom is immutable; to change it, create a new resource
               passwordConfig:
-                description: User-provided superuser password. By default a password is generated. Can't be changed.
+                description: User-provided superuser password. By default a password is generated. Immutable.
                 properties:
                   superuserExternalSecretRef:
                     description: Secret with the superuser password. It must have the keys username (set to postgres) and
@@ -425,8 +423,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'passwordConfig can''t be changed: it is part of what the object is; make another resource, and
-                    delete this one when it isn''t needed'
+                  message: passwordConfig is immutable; to change it, create a new resource
               postgresMajorUpgradeConfig:
                 description: Settings for major version upgrades.
                 properties:
@@ -542,12 +539,10 @@ spec:
               message: postgresVersion cannot be removed or set to an older major version; keep it or use a newer version
               fieldPath: .postgresVersion
             - rule: has(self.bootstrapFrom) == has(oldSelf.bootstrapFrom)
-              message: 'bootstrapFrom can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: bootstrapFrom is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .bootstrapFrom
             - rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)
-              message: 'passwordConfig can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: passwordConfig is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .passwordConfig
             - rule: '!has(self.tls)'
               message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -71,7 +71,7 @@ spec:
             properties:
               clusterRef:
                 description: The PostgresCluster that hosts the databases. A cluster in another namespace must list this namespace
-                  in allowedNamespaces. Can't be changed.
+                  in allowedNamespaces. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -88,8 +88,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'clusterRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: clusterRef is immutable; to change it, create a new resource
               databases:
                 description: Databases to manage, from 1 to 10.
                 items:
@@ -161,92 +160,82 @@ spec:
                       minLength: 1
                       type: string
                       description: Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults
-                        to template0. Can't be changed.
+                        to template0. Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'template can''t be changed: it is part of what the object is; make another resource, and
-                          delete this one when it isn''t needed'
+                        message: template is immutable; to change it, create a new resource
                     encoding:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Character set encoding (ENCODING). Can't be changed.
+                      description: Character set encoding (ENCODING). Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'encoding can''t be changed: it is part of what the object is; make another resource, and
-                          delete this one when it isn''t needed'
+                        message: encoding is immutable; to change it, create a new resource
                     locale:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Default locale for collation and character classification (LOCALE). Can't be changed.
+                      description: Default locale for collation and character classification (LOCALE). Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'locale can''t be changed: it is part of what the object is; make another resource, and delete
-                          this one when it isn''t needed'
+                        message: locale is immutable; to change it, create a new resource
                     localeProvider:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: 'Locale provider: libc, icu or builtin. Can''t be changed.'
+                      description: 'Locale provider: libc, icu or builtin. Immutable.'
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'localeProvider can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: localeProvider is immutable; to change it, create a new resource
                     localeCollate:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Collation order (LC_COLLATE). Can't be changed.
+                      description: Collation order (LC_COLLATE). Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'localeCollate can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: localeCollate is immutable; to change it, create a new resource
                     localeCType:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Character classification (LC_CTYPE). Can't be changed.
+                      description: Character classification (LC_CTYPE). Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'localeCType can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: localeCType is immutable; to change it, create a new resource
                     icuLocale:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: ICU locale. Requires localeProvider icu. Can't be changed.
+                      description: ICU locale. Requires localeProvider icu. Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'icuLocale can''t be changed: it is part of what the object is; make another resource, and
-                          delete this one when it isn''t needed'
+                        message: icuLocale is immutable; to change it, create a new resource
                     icuRules:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Additional ICU collation rules. Requires localeProvider icu. Can't be changed.
+                      description: Additional ICU collation rules. Requires localeProvider icu. Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'icuRules can''t be changed: it is part of what the object is; make another resource, and
-                          delete this one when it isn''t needed'
+                        message: icuRules is immutable; to change it, create a new resource
                     builtinLocale:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Locale of the builtin provider. Requires localeProvider builtin. Can't be changed.
+                      description: Locale of the builtin provider. Requires localeProvider builtin. Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'builtinLocale can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: builtinLocale is immutable; to change it, create a new resource
                     collationVersion:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Collation version stored with the database (COLLATION_VERSION). Can't be changed.
+                      description: Collation version stored with the database (COLLATION_VERSION). Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: 'collationVersion can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: collationVersion is immutable; to change it, create a new resource
                     isTemplate:
                       type: boolean
                       description: Whether any user who can create databases may copy this database.
@@ -265,7 +254,7 @@ spec:
                       type: string
                       description: Default tablespace of the database.
                     passwordConfig:
-                      description: User-provided passwords for the roles. By default passwords are generated. Can't be changed.
+                      description: User-provided passwords for the roles. By default passwords are generated. Immutable.
                       properties:
                         externalAdminSecretRef:
                           description: Secret with the password of the owner role.
@@ -311,8 +300,7 @@ spec:
                           || self.externalROSecretRef.name != self.externalAdminSecretRef.name && self.externalROSecretRef.name
                           != self.externalRWSecretRef.name)
                       - rule: self == oldSelf
-                        message: 'passwordConfig can''t be changed: it is part of what the object is; make another resource,
-                          and delete this one when it isn''t needed'
+                        message: passwordConfig is immutable; to change it, create a new resource
                     monitoring:
                       description: Metrics settings for the database.
                       properties:
@@ -368,48 +356,37 @@ spec:
                     message: 'passwordConfig.externalROSecretRef requires readOnlyRole: true'
                     rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole'
                   - rule: has(self.template) == has(oldSelf.template)
-                    message: 'template can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: template is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .template
                   - rule: has(self.encoding) == has(oldSelf.encoding)
-                    message: 'encoding can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: encoding is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .encoding
                   - rule: has(self.locale) == has(oldSelf.locale)
-                    message: 'locale can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: locale is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .locale
                   - rule: has(self.localeProvider) == has(oldSelf.localeProvider)
-                    message: 'localeProvider can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: localeProvider is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .localeProvider
                   - rule: has(self.localeCollate) == has(oldSelf.localeCollate)
-                    message: 'localeCollate can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: localeCollate is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .localeCollate
                   - rule: has(self.localeCType) == has(oldSelf.localeCType)
-                    message: 'localeCType can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: localeCType is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .localeCType
                   - rule: has(self.icuLocale) == has(oldSelf.icuLocale)
-                    message: 'icuLocale can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: icuLocale is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .icuLocale
                   - rule: has(self.icuRules) == has(oldSelf.icuRules)
-                    message: 'icuRules can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: icuRules is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .icuRules
                   - rule: has(self.builtinLocale) == has(oldSelf.builtinLocale)
-                    message: 'builtinLocale can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: builtinLocale is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .builtinLocale
                   - rule: has(self.collationVersion) == has(oldSelf.collationVersion)
-                    message: 'collationVersion can''t be added or removed: it is part of what the object is; make another
-                      resource, and delete this one when it isn''t needed'
+                    message: collationVersion is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .collationVersion
                   - rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)
-                    message: 'passwordConfig can''t be added or removed: it is part of what the object is; make another resource,
-                      and delete this one when it isn''t needed'
+                    message: passwordConfig is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .passwordConfig
                 maxItems: 10
                 minItems: 1

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -92,18 +92,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -132,8 +132,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -153,14 +154,12 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Can't be changed.
+                  name. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseName is immutable; to change it, create a new resource
               databaseRef:
-                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
-                  be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -177,21 +176,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRef is immutable; to change it, create a new resource
               schemaName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaName is immutable; to change it, create a new resource
               schemaRef:
-                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
-                  changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -208,18 +204,16 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaRef is immutable; to change it, create a new resource
               name:
-                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the object in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               arguments:
                 items:
                   description: An argument of a function or procedure.
@@ -249,9 +243,9 @@ spec:
                 maxItems: 500
                 minItems: 1
                 type: array
-                description: 'Arguments, in order. Defaults to none. The argument types identify the overload, so different
-                  types require a separate resource. A change needs the annotation freehold.dev/force-new: the object is dropped
-                  and created again.'
+                description: Arguments, in order. Defaults to none. The argument types identify the overload, so different
+                  types require a separate resource. Changing it requires the freehold.dev/force-new annotation, which drops
+                  and recreates the object.
               returns:
                 description: 'Return type: a data type, or TABLE (<column> <type>, ...).'
                 maxLength: 65536
@@ -273,8 +267,8 @@ spec:
                 - VOLATILE
                 - IMMUTABLE
                 type: string
-                description: 'VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. A change
-                  needs the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               logLevel:
                 enum:
                 - TRACE
@@ -319,8 +313,8 @@ spec:
                 description: Hides the function's definition from all roles except its owner.
               memoizable:
                 type: boolean
-                description: 'Caches the results for identical arguments. A change needs the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: Caches the results for identical arguments. Changing it requires the freehold.dev/force-new annotation,
+                  which drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string
@@ -337,31 +331,26 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'
-              message: set exactly one of databaseRef and databaseName
+              message: exactly one of databaseRef and databaseName must be set
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
-              message: set exactly one of schemaRef and schemaName
+              message: exactly one of schemaRef and schemaName must be set
             - rule: '!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == ''IMMUTABLE'''
               message: a VOLATILE function cannot be memoizable; set volatility to IMMUTABLE or remove it
               fieldPath: .memoizable
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.databaseName) == has(oldSelf.databaseName)
-              message: 'databaseName can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseName
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
-              message: 'databaseRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
             - rule: has(self.schemaName) == has(oldSelf.schemaName)
-              message: 'schemaName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaName
             - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
-              message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
             - rule: '!has(self.nullInputBehavior)'
               message: 'NotSupported: SQL functions are always called, even with NULL arguments; remove the field'

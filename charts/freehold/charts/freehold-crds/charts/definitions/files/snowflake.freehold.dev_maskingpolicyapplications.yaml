@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -169,7 +170,7 @@ spec:
                 type: object
               objectType:
                 description: Type of the object that contains the column. Policies on a materialized view must be set when
-                  the view is created. Can't be changed.
+                  the view is created. Immutable.
                 enum:
                 - TABLE
                 - VIEW
@@ -179,19 +180,17 @@ spec:
                 default: TABLE
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectType can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectType is immutable; to change it, create a new resource
               tableName:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Fully qualified name of the table or view, as DATABASE.SCHEMA.NAME. Can't be changed.
+                description: Fully qualified name of the table or view, as DATABASE.SCHEMA.NAME. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tableName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tableName is immutable; to change it, create a new resource
               tableRef:
-                description: Reference to a Table resource. Alternative to tableName. Can't be changed.
+                description: Reference to a Table resource. Alternative to tableName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -208,10 +207,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tableRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tableRef is immutable; to change it, create a new resource
               viewRef:
-                description: Reference to a View resource. Alternative to tableName. Requires objectType VIEW. Can't be changed.
+                description: Reference to a View resource. Alternative to tableName. Requires objectType VIEW. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -228,18 +226,16 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'viewRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: viewRef is immutable; to change it, create a new resource
               columnName:
-                description: Name of the column in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the column in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'columnName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: columnName is immutable; to change it, create a new resource
               usingColumns:
                 items:
                   maxLength: 255
@@ -256,9 +252,9 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.policyName) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
-              message: set exactly one of policyName and policyRef
+              message: exactly one of policyName and policyRef must be set
             - rule: '(has(self.tableName) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) + (has(self.viewRef) ? 1 : 0) == 1'
-              message: set exactly one of tableName, tableRef and viewRef
+              message: exactly one of tableName, tableRef and viewRef must be set
             - rule: '!has(self.viewRef) || self.objectType == ''VIEW'''
               message: viewRef requires objectType VIEW
               fieldPath: .objectType
@@ -266,24 +262,19 @@ spec:
               message: tableRef requires objectType TABLE; for other types, use tableName
               fieldPath: .objectType
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.objectType) == has(oldSelf.objectType)
-              message: 'objectType can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectType is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectType
             - rule: has(self.tableName) == has(oldSelf.tableName)
-              message: 'tableName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: tableName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tableName
             - rule: has(self.tableRef) == has(oldSelf.tableRef)
-              message: 'tableRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: tableRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tableRef
             - rule: has(self.viewRef) == has(oldSelf.viewRef)
-              message: 'viewRef can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: viewRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .viewRef
           status:
             description: Most recently observed state of the object.

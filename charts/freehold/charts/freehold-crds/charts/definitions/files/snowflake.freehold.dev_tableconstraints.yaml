@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -146,17 +147,16 @@ spec:
                   driftPolicy: correct
                   observeOnly: false
               name:
-                description: Name of the constraint in Snowflake. Case-sensitive and unique within the table. Can't be changed.
+                description: Name of the constraint in Snowflake. Case-sensitive and unique within the table. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               type:
-                description: Type of the constraint. Can't be changed.
+                description: Type of the constraint. Immutable.
                 enum:
                 - PRIMARY KEY
                 - UNIQUE
@@ -164,20 +164,17 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'type can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: type is immutable; to change it, create a new resource
               tableName:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Fully qualified name of the table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. Can't
-                  be changed.
+                description: Fully qualified name of the table, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tableName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tableName is immutable; to change it, create a new resource
               tableRef:
-                description: Reference to a Table resource. Alternative to tableName. Can't be changed.
+                description: Reference to a Table resource. Alternative to tableName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -194,11 +191,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tableRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tableRef is immutable; to change it, create a new resource
               columns:
-                description: 'Columns of the key, in order. Primary key columns become NOT NULL and stay so after the key
-                  is dropped. Some changes need the annotation freehold.dev/force-new: the object is dropped and created again.'
+                description: Columns of the key, in order. Primary key columns become NOT NULL and stay so after the key is
+                  dropped. Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
                 items:
                   maxLength: 255
                   minLength: 1
@@ -208,8 +204,8 @@ spec:
                 minItems: 1
                 type: array
               foreignKeyProperties:
-                description: 'Table and columns that a FOREIGN KEY references. Some changes need the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: Table and columns that a FOREIGN KEY references. Some changes require the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
                 properties:
                   referencesTableName:
                     maxLength: 1024
@@ -273,7 +269,7 @@ spec:
                 - referencesColumns
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of referencesTableName and referencesTableRef
+                - message: exactly one of referencesTableName and referencesTableRef must be set
                   rule: '(has(self.referencesTableName) ? 1 : 0) + (has(self.referencesTableRef) ? 1 : 0) == 1'
               properties:
                 description: Extended properties of the constraint.
@@ -305,8 +301,8 @@ spec:
               comment:
                 maxLength: 10000
                 type: string
-                description: 'Comment on the constraint. Can only be set at creation. Some changes need the annotation freehold.dev/force-new:
-                  the object is dropped and created again.'
+                description: Comment on the constraint. Can only be set at creation. Some changes require the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
             required:
             - name
             - type
@@ -314,7 +310,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.tableName) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'
-              message: set exactly one of tableName and tableRef
+              message: exactly one of tableName and tableRef must be set
             - rule: has(self.foreignKeyProperties) == (self.type == 'FOREIGN KEY')
               message: foreignKeyProperties is required for type FOREIGN KEY, and otherwise forbidden
               fieldPath: .foreignKeyProperties
@@ -322,16 +318,13 @@ spec:
               message: referencesColumns and columns must have the same length
               fieldPath: .foreignKeyProperties
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.tableName) == has(oldSelf.tableName)
-              message: 'tableName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: tableName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tableName
             - rule: has(self.tableRef) == has(oldSelf.tableRef)
-              message: 'tableRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: tableRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tableRef
           status:
             description: Most recently observed state of the object.

@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -88,18 +88,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -128,8 +128,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -147,14 +148,12 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Fully qualified name of the tag, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. Can't be
-                  changed.
+                description: Fully qualified name of the tag, as DATABASE.SCHEMA.NAME. Quote the parts as in SQL. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tagName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tagName is immutable; to change it, create a new resource
               tagRef:
-                description: Reference to a Tag resource. Alternative to tagName. Can't be changed.
+                description: Reference to a Tag resource. Alternative to tagName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -171,8 +170,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'tagRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: tagRef is immutable; to change it, create a new resource
               tagValue:
                 description: Value of the tag. Must be one of the tag's allowedValues, if it has any.
                 maxLength: 256
@@ -181,7 +179,7 @@ spec:
               objectType:
                 description: Type of the object to tag. For COLUMN, objectName is the table or view. ACCOUNT tags the ProviderConfig's
                   account and needs no name. All objects inherit an account's tag, so allowedDatabases and allowedSchemas
-                  must then allow everything. Can't be changed.
+                  must then allow everything. Immutable.
                 enum:
                 - ACCOUNT
                 - ALERT
@@ -211,22 +209,19 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectType can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectType is immutable; to change it, create a new resource
               objectName:
                 maxLength: 4096
                 minLength: 1
                 type: string
                 description: 'Fully qualified name of the object, such as WH, DB.SCHEMA or DB.SCHEMA.TABLE. For a function
-                  or procedure, add the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive. Can''t be
-                  changed.'
+                  or procedure, add the argument types: DB.S.F(NUMBER). Double-quoted parts are case-sensitive. Immutable.'
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectName is immutable; to change it, create a new resource
               objectRef:
                 description: Reference to the resource that manages the object. Alternative to objectName. For COLUMN, refer
-                  to a Table or View. Can't be changed.
+                  to a Table or View. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -270,28 +265,26 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'objectRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: objectRef is immutable; to change it, create a new resource
               columnName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the column in Snowflake. Case-sensitive. Use it with objectType COLUMN, or with ICEBERG
-                  TABLE for a column of an Iceberg table. Can't be changed.
+                  TABLE for a column of an Iceberg table. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'columnName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: columnName is immutable; to change it, create a new resource
             required:
             - tagValue
             - objectType
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.tagName) ? 1 : 0) + (has(self.tagRef) ? 1 : 0) == 1'
-              message: set exactly one of tagName and tagRef
+              message: exactly one of tagName and tagRef must be set
             - rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
-              message: set at most one of objectName and objectRef
+              message: at most one of objectName and objectRef may be set
             - rule: self.objectType == 'ACCOUNT' || has(self.objectName) || has(self.objectRef)
               message: objectName or objectRef is required unless objectType is ACCOUNT
               fieldPath: .objectName
@@ -299,28 +292,22 @@ spec:
               message: columnName is required for objectType COLUMN, optional for ICEBERG TABLE, and otherwise forbidden
               fieldPath: .columnName
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.tagName) == has(oldSelf.tagName)
-              message: 'tagName can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: tagName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tagName
             - rule: has(self.tagRef) == has(oldSelf.tagRef)
-              message: 'tagRef can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: tagRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .tagRef
             - rule: has(self.objectName) == has(oldSelf.objectName)
-              message: 'objectName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectName
             - rule: has(self.objectRef) == has(oldSelf.objectRef)
-              message: 'objectRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: objectRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .objectRef
             - rule: has(self.columnName) == has(oldSelf.columnName)
-              message: 'columnName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: columnName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .columnName
           status:
             description: Most recently observed state of the object.

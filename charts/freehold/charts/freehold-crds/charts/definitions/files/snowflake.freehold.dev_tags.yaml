@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -92,18 +92,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -132,8 +132,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -153,14 +154,12 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Can't be changed.
+                  name. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseName is immutable; to change it, create a new resource
               databaseRef:
-                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
-                  be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -177,21 +176,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRef is immutable; to change it, create a new resource
               schemaName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaName is immutable; to change it, create a new resource
               schemaRef:
-                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
-                  changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -208,18 +204,16 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaRef is immutable; to change it, create a new resource
               name:
-                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the object in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               allowedValues:
                 items:
                   maxLength: 256
@@ -286,11 +280,11 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'
-              message: set exactly one of databaseRef and databaseName
+              message: exactly one of databaseRef and databaseName must be set
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
-              message: set exactly one of schemaRef and schemaName
+              message: exactly one of schemaRef and schemaName must be set
             - rule: '(has(self.maskingPolicies) ? 1 : 0) + (has(self.maskingPolicyRefs) ? 1 : 0) <= 1'
-              message: set at most one of maskingPolicies and maskingPolicyRefs
+              message: at most one of maskingPolicies and maskingPolicyRefs may be set
             - rule: '!has(self.allowedValues) || !has(self.noAllowedValues) || !self.noAllowedValues'
               message: allowedValues cannot be set when noAllowedValues is true
               fieldPath: .noAllowedValues
@@ -298,24 +292,19 @@ spec:
               message: onConflict requires a propagate value other than NONE
               fieldPath: .onConflict
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.databaseName) == has(oldSelf.databaseName)
-              message: 'databaseName can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseName
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
-              message: 'databaseRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
             - rule: has(self.schemaName) == has(oldSelf.schemaName)
-              message: 'schemaName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaName
             - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
-              message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
           status:
             description: Most recently observed state of the object.

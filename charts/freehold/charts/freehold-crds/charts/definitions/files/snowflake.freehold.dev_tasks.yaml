@@ -1,4 +1,4 @@
-# Generated from the kind declarations by `make generate`; never edited by hand.
+# Generated from the kind declarations by `make generate`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -90,18 +90,18 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
-                  ProviderConfig's role. Can't be changed.
+                  ProviderConfig's role. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'useRole can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: useRole is immutable; to change it, create a new resource
               deletionPolicy:
                 enum:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Defaults to Delete, but an adopted
-                  object that holds data is dropped only if Delete is set explicitly.
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -130,8 +130,9 @@ spec:
                     - Stop
                     - Recreate
                     type: string
-                    description: Action to take if the object no longer exists. Defaults to Stop for objects that hold data
-                      and to Recreate for all others.
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
                   observeOnly:
                     description: If true, the object is only observed. It is never claimed, created, altered or dropped.
                     type: boolean
@@ -151,14 +152,12 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Can't be changed.
+                  name. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseName is immutable; to change it, create a new resource
               databaseRef:
-                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Can't
-                  be changed.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -175,21 +174,18 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'databaseRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: databaseRef is immutable; to change it, create a new resource
               schemaName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the schema in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the schema in Snowflake. Case-sensitive. Immutable.
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaName can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaName is immutable; to change it, create a new resource
               schemaRef:
-                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Can't be
-                  changed.
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -206,18 +202,16 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'schemaRef can''t be changed: it is part of what the object is; make another resource, and delete
-                    this one when it isn''t needed'
+                  message: schemaRef is immutable; to change it, create a new resource
               name:
-                description: Name of the object in Snowflake. Case-sensitive. Can't be changed.
+                description: Name of the object in Snowflake. Case-sensitive. Immutable.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf
-                  message: 'name can''t be changed: it is part of what the object is; make another resource, and delete this
-                    one when it isn''t needed'
+                  message: name is immutable; to change it, create a new resource
               warehouseName:
                 maxLength: 255
                 minLength: 1
@@ -490,7 +484,7 @@ spec:
                       description: Name of the task in Snowflake. Case-sensitive. It must be in the same schema.
                   type: object
                   x-kubernetes-validations:
-                  - message: set exactly one of ref and name
+                  - message: exactly one of ref and name must be set
                     rule: '(has(self.ref) ? 1 : 0) + (has(self.name) ? 1 : 0) == 1'
                 maxItems: 100
                 minItems: 1
@@ -539,22 +533,22 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'
-              message: set exactly one of databaseRef and databaseName
+              message: exactly one of databaseRef and databaseName must be set
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
-              message: set exactly one of schemaRef and schemaName
+              message: exactly one of schemaRef and schemaName must be set
             - rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) + (has(self.userTaskManagedInitialWarehouseSize)
                 ? 1 : 0) <= 1'
-              message: set at most one of warehouseName, warehouseRef and userTaskManagedInitialWarehouseSize
+              message: at most one of warehouseName, warehouseRef and userTaskManagedInitialWarehouseSize may be set
             - rule: '(has(self.finalizeName) ? 1 : 0) + (has(self.finalizeRef) ? 1 : 0) <= 1'
-              message: set at most one of finalizeName and finalizeRef
+              message: at most one of finalizeName and finalizeRef may be set
             - rule: '(has(self.errorIntegrationName) ? 1 : 0) + (has(self.errorIntegrationRef) ? 1 : 0) <= 1'
-              message: set at most one of errorIntegrationName and errorIntegrationRef
+              message: at most one of errorIntegrationName and errorIntegrationRef may be set
             - rule: '(has(self.successIntegrationName) ? 1 : 0) + (has(self.successIntegrationRef) ? 1 : 0) <= 1'
-              message: set at most one of successIntegrationName and successIntegrationRef
+              message: at most one of successIntegrationName and successIntegrationRef may be set
             - rule: '(has(self.executeAsUser) ? 1 : 0) + (has(self.executeAsUserRef) ? 1 : 0) <= 1'
-              message: set at most one of executeAsUser and executeAsUserRef
+              message: at most one of executeAsUser and executeAsUserRef may be set
             - rule: '(has(self.allowOverlappingExecution) ? 1 : 0) + (has(self.overlapPolicy) ? 1 : 0) <= 1'
-              message: set at most one of allowOverlappingExecution and overlapPolicy
+              message: at most one of allowOverlappingExecution and overlapPolicy may be set
             - rule: '!has(self.sessionParameters) || self.sessionParameters.all(key, key in [''ABORT_DETACHED_QUERY'', ''AUTOCOMMIT'',
                 ''BINARY_INPUT_FORMAT'', ''BINARY_OUTPUT_FORMAT'', ''CLIENT_MEMORY_LIMIT'', ''CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX'',
                 ''CLIENT_PREFETCH_THREADS'', ''CLIENT_RESULT_CHUNK_SIZE'', ''CLIENT_RESULT_COLUMN_CASE_INSENSITIVE'', ''CLIENT_SESSION_KEEP_ALIVE'',
@@ -569,7 +563,7 @@ spec:
                 ''TIMESTAMP_TZ_OUTPUT_FORMAT'', ''TIMEZONE'', ''TIME_INPUT_FORMAT'', ''TIME_OUTPUT_FORMAT'', ''TRANSACTION_ABORT_ON_ERROR'',
                 ''TRANSACTION_DEFAULT_ISOLATION_LEVEL'', ''TWO_DIGIT_CENTURY_START'', ''UNSUPPORTED_DDL_ACTION'', ''USE_CACHED_RESULT'',
                 ''WEEK_OF_YEAR_POLICY'', ''WEEK_START''])'
-              message: sessionParameters holds what is no parameter that can be set here; names are in upper case
+              message: sessionParameters contains an unsupported parameter; names must be uppercase
               fieldPath: .sessionParameters
             - rule: (!has(self.schedule)) || (!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef))
               message: schedule cannot be set with after, finalizeName or finalizeRef
@@ -594,24 +588,19 @@ spec:
               message: a task cannot finalize itself
               fieldPath: .finalizeName
             - rule: has(self.useRole) == has(oldSelf.useRole)
-              message: 'useRole can''t be added or removed: it is part of what the object is; make another resource, and delete
-                this one when it isn''t needed'
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
             - rule: has(self.databaseName) == has(oldSelf.databaseName)
-              message: 'databaseName can''t be added or removed: it is part of what the object is; make another resource,
-                and delete this one when it isn''t needed'
+              message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseName
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
-              message: 'databaseRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
             - rule: has(self.schemaName) == has(oldSelf.schemaName)
-              message: 'schemaName can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaName
             - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
-              message: 'schemaRef can''t be added or removed: it is part of what the object is; make another resource, and
-                delete this one when it isn''t needed'
+              message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
             - rule: '!has(self.errorIntegrationRef)'
               message: 'NotSupported: this release has no kind QueueNotificationIntegration; use errorIntegrationName with

@@ -248,7 +248,7 @@ differences:
 # A rejection ends the lifecycle, which is then not counted.
 rejections:
   user code does not match its types or columns:
-    - ^(Function\w+|\w+Policy|Table|View) .* Snowflake says (000904|001482|002023|002057|002263|011201|011202|090207|100357)
+    - ^(Function\w+|\w+Policy|Table|View) .* Snowflake error (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^Table .* Virtual column \w+ can't be in a clustering key
     - does not match with masking policy data type
     - ^(Table|View) .* duplicate column name
@@ -259,11 +259,11 @@ rejections:
     - ^MaskingPolicyApplication .* Object found is of type
     - ^TableConstraint .* primary key already exists
     - ^View .* Cannot drop column .* which is associated with one or more policies
-    - ^Grant\w+ .* Snowflake says 003038
-    - ^GrantOwnership (?!.*'currentGrantsBehavior').* Snowflake says 003036
+    - ^Grant\w+ .* Snowflake error 003038
+    - ^GrantOwnership (?!.*'currentGrantsBehavior').* Snowflake error 003036
     - ^MaskingPolicyApplication .* invalid identifier '(REGION|CUSTOMER)'
     - ^Grant\w+ \w+. grant IMPORTED PRIVILEGES ON DATABASE "SALES
-    - ^TagAssociation .* Snowflake says 002003 (?!.*Tag ')  # an edit changed the type but not the name
+    - ^TagAssociation .* Snowflake error 002003 (?!.*Tag ')  # an edit changed the type but not the name
     - ^(Table|View) .* is already an argument of a (masking|row access) policy
     - roles would form a cycle
     - is not allowed by integration
@@ -292,7 +292,7 @@ rejections:
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'
     - ^ExternalStage .* Privatelink endpoints are not supported with
     - ^(Function|Procedure)\w+ .* with another ARGUMENTS
-    - ^Grant\w+ .* ON FUTURE .* Snowflake says 003008
+    - ^Grant\w+ .* ON FUTURE .* Snowflake error 003008
     - Future grants on objects of type IMAGE_REPOSITORY are not supported
-    - ^NetworkRule .* Snowflake says 001435.* 'COMPUTE_POOL'
+    - ^NetworkRule .* Snowflake error 001435.* 'COMPUTE_POOL'
     - TARGET_COMPLETION_INTERVAL is required for serverless triggered tasks

@@ -65,7 +65,8 @@ def blocked_by_error(
             message, trace = f"ProviderConfig {cross_namespace_provider} can't be used now: ask who runs it", ""
     else:
         reason = _REASON_BY_ERROR_CLASS.get(error.error_class, Reason.RECONCILE_ERROR)
-        message = f"{subject}: Snowflake says {error}"
+        numbered = error.number is not None
+        message = f"{subject}: Snowflake error {error}" if numbered else f"{subject}: {error}"
     return Blocked(
         reason,
         message,

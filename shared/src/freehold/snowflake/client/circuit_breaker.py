@@ -81,9 +81,9 @@ class CircuitBreaker:
         if not self._open_seconds:
             return None
         return (
-            f"nothing is sent to Snowflake for now, since the latest attempts failed: {self._last_error}. Freehold tries "
-            "again by itself, after a minute at first, every 15 minutes in the end, and at once when the "
-            "ProviderConfig or its Secret is changed"
+            "Requests to Snowflake are suspended after repeated failures: "
+            f"{str(self._last_error).removesuffix('.')}. Freehold retries after 1 minute, backing off to 15 minutes, "
+            "and immediately when the ProviderConfig or its Secret changes"
         )
 
     def check(self) -> None:

@@ -82,7 +82,7 @@ class SnowflakeClient:
         login_guard: Serializes logins. The default only knows about the logins of this client.
         rate_limiter: Unlimited by default.
         fence: Called immediately before every statement. Raises to prevent sending it.
-        current_time: Returns monotonic seconds.
+        clock: Returns monotonic seconds.
     """
 
     def __init__(
@@ -206,10 +206,10 @@ class SnowflakeClient:
         self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
     ) -> Row | None:
         names = kind.list_query(target).names
-        snapshot = await self._show_cache.get_if_cheaper(
+        cached = await self._show_cache.get_if_cheaper(
             settings, show_cache.enclosing_scope(kind, target), not_before, names[0]
         )
-        rows = [row for name in names for row in snapshot.rows_named(name)] if snapshot else []
+        rows = [row for name in names for row in cached.rows_named(name)] if cached else []
         return await self._find_row(settings, kind, target, rows)
 
     async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
@@ -217,7 +217,7 @@ class SnowflakeClient:
         row = await self._find_row(settings, kind, target, rows)
         if row is None and len(rows) >= show_cache.SHOW_ROW_LIMIT:
             raise TruncatedResult(
-                f"SHOW answered with {len(rows)} rows, its limit, and {target.name} wasn't among them",
+                f"SHOW reached its limit of {len(rows)} rows without listing {target.name}",
                 error_class=ErrorClass.TERMINAL,
             )
         return row
@@ -340,7 +340,7 @@ class SnowflakeClient:
         (row,) = await self._executor.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
         now = row["now"]
         if not isinstance(now, datetime):
-            raise TypeError(f"CURRENT_TIMESTAMP() is {now!r}, a timestamp was expected")
+            raise TypeError(f"CURRENT_TIMESTAMP() returned {now!r}, expected a timestamp")
         return now
 
     async def _session_info(self, settings: ConnectionSettings) -> SessionInfo:

@@ -1,4 +1,4 @@
-"""Parse credentials from Secrets and fetch OAuth access tokens.
+"""Parse credentials from Secrets.
 
 Credentials are parsed up front, so mistakes are reported before anything is sent. No part of a secret appears in a
 message or `repr`. Messages use the `source` of a credential instead, such as `Secret team-a/snowflake, key
@@ -117,7 +117,7 @@ def decode_secret(value: bytes, source: str) -> str:
         return _strip_newline(value).decode()
     except UnicodeDecodeError:
         # Suppress the cause, which contains part of the secret.
-        raise ConfigurationError(f"{source}: the value is no text in UTF-8: store it as it is typed") from None
+        raise ConfigurationError(f"{source}: the value is not valid UTF-8; store it as plain text") from None
 
 
 def parse_token(value: bytes, source: str) -> str:
@@ -128,7 +128,7 @@ def parse_token(value: bytes, source: str) -> str:
     """
     decoded = decode_secret(value.strip(), source)
     if not decoded.isascii() or not decoded.isprintable() or " " in decoded:
-        raise ConfigurationError(f"{source}: the value is no token: store nothing but the token, in one line")
+        raise ConfigurationError(f"{source}: the value is not a valid token; store only the token, on one line")
     return decoded
 
 
@@ -146,10 +146,10 @@ def parse_key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyP
     """
     key = _load_private_key(_normalize_key(stored, source), _strip_newline(passphrase) if passphrase else None, source)
     if not isinstance(key, rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey):
-        raise ConfigurationError(f"{source}: Snowflake takes RSA and EC keys, this one is of another kind")
+        raise ConfigurationError(f"{source}: unsupported key type; use an RSA or EC key")
     if isinstance(key, rsa.RSAPrivateKey) and key.key_size < _MINIMUM_RSA_BITS:
         raise ConfigurationError(
-            f"{source}: the RSA key has {key.key_size} bits, Snowflake asks for {_MINIMUM_RSA_BITS} or more"
+            f"{source}: the RSA key has {key.key_size} bits; Snowflake requires at least {_MINIMUM_RSA_BITS}"
         )
     public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     return KeyPair(
@@ -166,13 +166,13 @@ def _normalize_key(stored: bytes, source: str) -> bytes:
             stored = base64.b64decode(b"".join(stored.replace(b"\\n", b"\n").split()), validate=True)
         except binascii.Error:
             raise ConfigurationError(
-                f"{source}: this is no private key: a line -----BEGIN PRIVATE KEY----- or "
-                "-----BEGIN ENCRYPTED PRIVATE KEY----- is missing, and it isn't base64 of one either"
+                f"{source}: the value is not a private key; expected -----BEGIN PRIVATE KEY-----, -----BEGIN "
+                "ENCRYPTED PRIVATE KEY----- or a base64-encoded key"
             ) from None
     if _PEM_HEADER not in stored:
         return stored
     if b"PRIVATE KEY-----" not in stored:
-        raise ConfigurationError(f"{source}: this is a public key or a certificate, the private key is needed")
+        raise ConfigurationError(f"{source}: the value is a public key or a certificate; store the private key instead")
     # Environment variables and JSON often contain escaped newlines.
     return stored.replace(b"\\r", b"").replace(b"\\n", b"\n")
 
@@ -186,16 +186,16 @@ def _load_private_key(key: bytes, passphrase: bytes | None, source: str) -> Priv
         return load(key, passphrase)
     except TypeError as error:
         raise ConfigurationError(
-            f"{source}: the private key is encrypted: put its passphrase into the same Secret and name the key in "
+            f"{source}: the private key is encrypted; add its passphrase to the same Secret and set "
             "spec.credentials.passphraseKey"
             if passphrase is None
-            else f"{source}: the private key isn't encrypted: remove spec.credentials.passphraseKey"
+            else f"{source}: the private key is not encrypted; remove spec.credentials.passphraseKey"
         ) from error
     except (ValueError, UnsupportedAlgorithm) as error:
         raise ConfigurationError(
-            f"{source}: the private key can't be read: it is damaged or of an unknown form"
+            f"{source}: cannot parse the private key; it is corrupt or in an unknown format"
             if passphrase is None
-            else f"{source}: the private key can't be decrypted: the passphrase is wrong, or the key is damaged"
+            else f"{source}: cannot decrypt the private key; the passphrase is wrong or the key is corrupt"
         ) from error
 
 
@@ -222,9 +222,11 @@ class SecretValues:
         """
         name, key = f"{self.namespace}/{reference.name}", reference.key
         if self.data is None:
-            raise SecretNotFound(f"Secret {name} doesn't exist: create it with the key {key}")
+            raise SecretNotFound(f"Secret {name} not found; create it with the key {key}")
         if key not in self.data:
-            raise SecretNotFound(f"Secret {name} has no key {key}: it has {', '.join(sorted(self.data)) or 'none'}")
+            raise SecretNotFound(
+                f"Secret {name} has no key {key}; available keys: {', '.join(sorted(self.data)) or 'none'}"
+            )
         if not self.data[key].strip():
             raise SecretNotFound(f"Secret {name}: the value of key {key} is empty")
         return self.data[key]
@@ -250,9 +252,9 @@ def build_credential(spec: ProviderConfigSpec, values: SecretValues, policy: Log
     if spec.authentication_type == "OAuthClientCredentials":
         return _build_client_credentials(spec, values)
     if spec.credentials is None:
-        raise ConfigurationError("spec.credentials is missing: name the Secret and the key that hold the credential")
+        raise ConfigurationError("spec.credentials is required; set the Secret and key that contain the credential")
     if spec.user is None and spec.authentication_type != "OAuthToken":
-        raise ConfigurationError("spec.user is missing: write the login name of the user")
+        raise ConfigurationError("spec.user is required; set it to the user's login name")
     reference = spec.credentials.secret_ref
     value, source = values.value(reference), values.source(reference)
     match spec.authentication_type:
@@ -270,7 +272,7 @@ def build_credential(spec: ProviderConfigSpec, values: SecretValues, policy: Log
 
 def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) -> ClientCredentials:
     if spec.oauth is None:
-        raise ConfigurationError("spec.oauth is missing: write clientId, clientSecretRef and tokenRequestURL")
+        raise ConfigurationError("spec.oauth is required; set clientId, clientSecretRef and tokenRequestURL")
     reference = spec.oauth.client_secret_ref
     return ClientCredentials(
         source=values.source(reference),
@@ -284,11 +286,11 @@ def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) ->
 def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> WorkloadIdentity:
     if spec.workload_identity and spec.workload_identity.provider != "OIDC":
         raise NotSupported(
-            f"spec.workloadIdentity.provider {spec.workload_identity.provider} isn't supported yet: use OIDC"
+            f"spec.workloadIdentity.provider: {spec.workload_identity.provider} is not supported; use OIDC"
         )
     if policy.token_file is None:
         raise NotSupported(
-            "this installation of Freehold has no workload identity: ask who runs it to set workloadIdentity.enabled, "
-            "or use a Secret"
+            "workload identity is not enabled in this installation; use a Secret, or ask your Freehold "
+            "administrator to set workloadIdentity.enabled"
         )
     return WorkloadIdentity(f"the workload identity token {policy.token_file}", policy.token_file)

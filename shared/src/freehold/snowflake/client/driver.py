@@ -157,11 +157,11 @@ def _read_token_file(file: Path) -> str:
     try:
         token = file.read_text(encoding="ascii", errors="replace").strip()
     except OSError as error:
-        problem = f"can't be read: {error.strerror}"
+        problem = f"cannot be read: {error.strerror}"
     else:
         if token.count(".") == _JWT_DOT_COUNT:
             return token
-        problem = "holds no JSON web token"
+        problem = "is not a JSON Web Token"
     raise LoginNotAttempted(f"the workload identity token {file} {problem}", error_class=ErrorClass.TRANSIENT)
 
 
@@ -303,7 +303,7 @@ class Connection:
                 rows = await cursor.fetchall()
         except TimeoutError:
             raise OutcomeUnknown(
-                f"no answer within {client_timeout:g} seconds, the statement was aborted",
+                f"no response within {client_timeout:g} seconds; the statement was aborted",
                 error_class=ErrorClass.TRANSIENT,
             ) from None
         except errors.Error as error:
@@ -388,13 +388,13 @@ def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: fro
     address = f"{settings.host}:{settings.port}"
     if any(text in cause for text in _TLS_ERROR_FRAGMENTS):
         return TlsFailed(
-            f"TLS with {address} failed: {cause}. If the host's certificate comes from a private authority, put its root "
-            "into spec.caBundle",
+            f"TLS connection to {address} failed: {cause}. If the host uses a private CA, add its root certificate "
+            "to spec.caBundle",
             error_class=ErrorClass.TRANSIENT,
         )
     return Unreachable(
-        f"no log-in to {address}: {cause}. Check spec.account or spec.host, name resolution, and whether this cluster "
-        "may reach that address",
+        f"cannot connect to {address}: {cause}. Check spec.account or spec.host, DNS, and network access from this "
+        "cluster",
         error_class=ErrorClass.TRANSIENT,
     )
 
@@ -412,7 +412,7 @@ def _login_rejection_error(error: errors.Error, cause: str, settings: Connection
     error_type = _LOGIN_ERRORS.get(error.errno, CredentialsRefused if bad_credentials else LoginFailed)
     user_suffix = f" of user {settings.user}" if settings.user else ""
     return error_type(
-        f"Snowflake refused the log-in{user_suffix} to account {settings.account} with "
+        f"Snowflake rejected the login{user_suffix} to account {settings.account} with "
         f"{credential.source}{fingerprint}: {cause}",
         number=error.errno,
         error_class=error_class,

@@ -1,4 +1,4 @@
-"""Exceptions of the Snowflake client, and the error classes that determine how callers handle them."""
+"""Exceptions of the Snowflake client, and suggested remedies."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ class SnowflakeError(Exception):
     def trace(self) -> str:
         """IDs that locate this failure in Snowflake. For Events and logs only, since conditions must be stable."""
         if failure := _FAILURE_ID.search(self.message):
-            return f"an administrator gets the true cause by SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('{failure[1]}')"
+            return f"for the cause, an administrator can run SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('{failure[1]}')"
         incident = _INCIDENT_ID.search(self.message)
         ids = (f"query {self.query_id}" if self.query_id else "", incident[0].strip(" ;,") if incident else "")
         return ", ".join(filter(None, ids))
@@ -141,7 +141,10 @@ class CredentialsRefused(LoginFailed):
 
     def __str__(self) -> str:
         message = super().__str__().removesuffix(".")
-        return f"{message}. Nobody tries it again before the Secret or the ProviderConfig changes, or for half an hour"
+        return (
+            f"{message}. To avoid locking the user, login is retried after 30 minutes or when the Secret or "
+            "ProviderConfig changes"
+        )
 
 
 class RoleNotGranted(LoginFailed):

@@ -85,8 +85,7 @@ class LoginGuard:
                     lock = await stack.enter_async_context(self._locks.lock(name, check_annotation))
             except TimeoutError:
                 raise LoginNotAttempted(
-                    f"other log-ins to account {settings.account} as the same user take too long: this one waits for "
-                    "its turn",
+                    f"timed out waiting for other logins of the same user to account {settings.account}",
                     error_class=ErrorClass.TRANSIENT,
                 ) from None
             try:

@@ -21,33 +21,33 @@ from freehold.telemetry.metrics import REGISTRY, CallbackGauge
 
 _STATEMENTS = Counter(
     "freehold_snowflake_statements",
-    "Statements by kind of the resource that they serve (empty: none), their first word, and result (ok, cancelled, "
-    "failed, or the class of the server's error). What sets up a session belongs to its log-in.",
+    "Statements sent, by resource kind (empty if none), SQL verb and result (ok, cancelled, failed or the error "
+    "class). Excludes session setup.",
     ["kind", "verb", "result"],
     registry=REGISTRY,
 )
 _STATEMENT_DURATION = Histogram(
     "freehold_snowflake_statement_duration_seconds",
-    "Time from sending a statement to its last row, by its first word.",
+    "Time from sending a statement to receiving its last row, by SQL verb.",
     ["verb"],
     buckets=(0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60),
     registry=REGISTRY,
 )
 _LOGINS = Counter(
     "freehold_snowflake_logins",
-    "Log-ins by result (ok, cancelled, failed, or the reason that the ProviderConfig's condition gives).",
+    "Logins by result (ok, cancelled, failed or the reason of the ProviderConfig's condition).",
     ["result"],
     registry=REGISTRY,
 )
 _LOGIN_DURATION = Histogram(
     "freehold_snowflake_login_duration_seconds",
-    "Duration of a log-in with all that sets its session up.",
+    "Duration of a login, including session setup.",
     buckets=(0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60),
     registry=REGISTRY,
 )
 SUPPRESSED_LOGINS = Counter(
     "freehold_snowflake_logins_suppressed",
-    "Log-ins that weren't tried since the same was refused before.",
+    "Logins skipped because the same credentials were recently rejected.",
     registry=REGISTRY,
 )
 SESSIONS = CallbackGauge(
@@ -55,38 +55,37 @@ SESSIONS = CallbackGauge(
 )
 BREAKER_STATE = CallbackGauge(
     "freehold_snowflake_breaker_state",
-    "Circuit breaker of a provider: 0 closed, 1 open (nothing is sent), 2 half-open (one statement is).",
+    "Circuit breaker state by provider: 0 closed, 1 open (no statements), 2 half-open (one probe).",
     ["provider"],
 )
 RATE_LIMIT_DEMAND = CallbackGauge(
     "freehold_snowflake_rate_limit_demand",
-    "Part of an account's budget that this process has wanted lately.",
+    "Fraction of an account's rate limit that this process recently requested.",
     ["account"],
 )
 RATE_LIMIT_SHARE = CallbackGauge(
-    "freehold_snowflake_rate_limit_share", "Part of an account's budget that this process may use.", ["account"]
+    "freehold_snowflake_rate_limit_share", "Fraction of an account's rate limit that this process may use.", ["account"]
 )
 RATE_LIMIT_WAIT = Histogram(
     "freehold_snowflake_rate_limit_wait_seconds",
-    "Time that a statement has waited for its turn in the budget of its account.",
+    "Time that a statement waited for the rate limit of its account.",
     buckets=(0.01, 0.1, 0.5, 1, 5, 10, 30, 60, 300),
     registry=REGISTRY,
 )
 SHOW_CACHE_REQUESTS = Counter(
     "freehold_snowflake_show_cache_requests",
-    "Looks at objects that a snapshot would do for: hit (there was one), joined (it was being read), read (it was read "
-    "for this one) or single (the object was asked for alone, since few had asked for its scope, or Snowflake can't "
-    "tell that as a whole).",
+    "SHOW cache lookups by result: hit (cached), joined (waited for a read in progress), read (started a read) or "
+    "single (queried one object, because its scope is rarely requested or cannot be listed).",
     ["result"],
     registry=REGISTRY,
 )
 SHOW_CACHE_AGE = Histogram(
     "freehold_snowflake_show_cache_age_seconds",
-    "Age of a snapshot that was there when it was asked for.",
+    "Age of the cached SHOW result at each cache hit.",
     buckets=(1, 5, 15, 30, 60, 150, 300, 600, 900),
     registry=REGISTRY,
 )
-SHOW_CACHE_ROWS = CallbackGauge("freehold_snowflake_show_cache_rows", "Rows that snapshots keep in memory.", [])
+SHOW_CACHE_ROWS = CallbackGauge("freehold_snowflake_show_cache_rows", "Rows in the SHOW cache.", [])
 
 
 @contextmanager
@@ -117,7 +116,7 @@ def track_statement(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
 def track_login() -> Iterator[None]:
     """Count, time and trace a login."""
     result = "failed"
-    with tracing.span("log-in", {"db.system.name": "snowflake"}) as span, _LOGIN_DURATION.time():
+    with tracing.span("login", {"db.system.name": "snowflake"}) as span, _LOGIN_DURATION.time():
         try:
             yield
             result = "ok"

@@ -1,3 +1,5 @@
+"""Fetch OAuth access tokens with client credentials."""
+
 from __future__ import annotations
 
 import re
@@ -50,15 +52,16 @@ async def fetch_token(credential: ClientCredentials, settings: ConnectionSetting
             return _parse_token_response(response.status, await response.read(), credential)
     except aiohttp.ClientSSLError as error:
         raise TlsFailed(
-            f"TLS with the token endpoint {credential.token_url} failed: {_describe_http_error(error, settings)}. If its certificate "
-            "comes from a private authority, put its root into spec.caBundle",
+            f"TLS connection to the token endpoint {credential.token_url} failed: "
+            f"{_describe_http_error(error, settings)}. If it uses a private CA, add its root certificate to "
+            "spec.caBundle",
             error_class=ErrorClass.TRANSIENT,
         ) from None
     except (aiohttp.ClientError, UnicodeError, TimeoutError) as error:  # UnicodeError: a host like "a..example.com"
         raise Unreachable(
-            f"no answer from the token endpoint {credential.token_url}: "
-            f"{_describe_http_error(error, settings) or 'it took too long'}. Check spec.oauth.tokenRequestURL, spec.proxy, and "
-            "whether this cluster may reach that address",
+            f"no response from the token endpoint {credential.token_url}: "
+            f"{_describe_http_error(error, settings) or 'timed out'}. Check spec.oauth.tokenRequestURL, spec.proxy, "
+            "and network access from this cluster",
             error_class=ErrorClass.TRANSIENT,
         ) from None
 
@@ -66,7 +69,7 @@ async def fetch_token(credential: ClientCredentials, settings: ConnectionSetting
 def _describe_http_error(error: Exception, settings: ConnectionSettings) -> str:
     """Return a stable, redacted description. aiohttp's own message contains a memory address that varies."""
     if isinstance(error, aiohttp.ClientResponseError):
-        return f"the proxy answered with HTTP status {error.status}"
+        return f"the proxy returned HTTP status {error.status}"
     return redaction.redact_secrets(str(error.__cause__ or error), frozenset(redaction.collect_secrets(settings)))
 
 
@@ -85,7 +88,7 @@ def _parse_token_response(status: int, body: bytes, credential: ClientCredential
     """Return the access token from a response, or raise LoginFailed."""
     endpoint = f"the token endpoint {credential.token_url}"
     if status >= 500 or status == _HTTP_TOO_MANY_REQUESTS:
-        raise LoginFailed(f"{endpoint} answered with HTTP status {status}", error_class=ErrorClass.TRANSIENT)
+        raise LoginFailed(f"{endpoint} returned HTTP status {status}", error_class=ErrorClass.TRANSIENT)
     try:
         payload = orjson.loads(body)
     except orjson.JSONDecodeError:
@@ -96,15 +99,15 @@ def _parse_token_response(status: int, body: bytes, credential: ClientCredential
         return token
     code = payload.get("error")
     code_suffix = f" ({code})" if isinstance(code, str) and _OAUTH_ERROR_CODE.fullmatch(code) else ""
-    remedy = "correct spec.oauth, or the client secret"
+    remedy = "Check spec.oauth and the client secret"
     if 300 <= status < 400:
-        remedy = "redirects aren't followed: write the URL that it leads to into spec.oauth.tokenRequestURL"
+        remedy = "Redirects are not followed. Set spec.oauth.tokenRequestURL to the final URL"
     elif status == 200:
-        remedy = "there is no access_token in the answer: correct spec.oauth.tokenRequestURL"
+        remedy = "The response has no access_token. Check spec.oauth.tokenRequestURL"
     # A rejected scope affects only the role it names. Other roles may still work.
     error_type = RoleNotGranted if code == "invalid_scope" else CredentialsRefused
     raise error_type(
-        f"{endpoint} gave no token to client {credential.client_id} with {credential.source}: HTTP status {status}{code_suffix}; "
-        f"{remedy}",
+        f"{endpoint} did not issue a token to client {credential.client_id} with {credential.source}: HTTP status "
+        f"{status}{code_suffix}. {remedy}",
         error_class=ErrorClass.AUTHENTICATION,
     )

@@ -93,7 +93,7 @@ class TokenBucket:
         self._burst = tokens
 
     def resize(self, rate: float, burst: float, now: float) -> None:
-        """Change the rate (tokens per second) and burst. Adds no tokens, since their previous owner may have used them."""
+        """Change the rate (tokens per second) and burst. Adds no tokens, which another replica may have used."""
         self._tokens, self._updated_at = self._available(now), now
         self._rate, self._burst = rate, burst
 

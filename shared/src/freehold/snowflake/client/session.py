@@ -138,13 +138,14 @@ async def _set_up_session(
         raise _setup_error(error, settings) from error
     if settings.role not in (None, info.role) or info.active_secondary_roles:
         raise RoleNotGranted(
-            f"the session acts as {info.role} with secondary roles {info.secondary_roles}, although nothing but "
-            f"{settings.role or info.role} was activated: look for a session policy of the user"
+            f"the session has role {info.role} and secondary roles {info.secondary_roles}, but only "
+            f"{settings.role or info.role} was activated. Check the user's session policy"
         )
     if settings.account_key not in (None, info.key):
         raise AccountChanged(
-            f"the log-in to {settings.host} ended in account {info.name} ({info.key}), but {settings.account_key} "
-            "was verified before: nothing is sent. Point the ProviderConfig back, or make a new one for the new account"
+            f"the login to {settings.host} reached account {info.name} ({info.key}) instead of the verified account "
+            f"{settings.account_key}, so no statements are sent. Revert the ProviderConfig, or create a new one for "
+            "the new account"
         )
     return info
 
@@ -166,7 +167,7 @@ def _setup_error(error: SnowflakeError, settings: ConnectionSettings) -> LoginFa
     role = f"role {settings.role}" if settings.role is not None else f"the default role of user {user}"
     remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_denied else ""
     return error_type(
-        f"the session couldn't be set up for {role}: {error.message}{remedy}",
+        f"cannot set up the session for {role}: {error.message.removesuffix('.') if remedy else error.message}{remedy}",
         number=error.number,
         sqlstate=error.sqlstate,
         query_id=error.query_id,

@@ -176,7 +176,7 @@ def _build_proxy(spec: ProviderConfigSpec, values: credentials.SecretValues) -> 
         user, colon, password = values.text(proxy.credentials_ref).partition(":")
         if not colon:
             source = values.source(proxy.credentials_ref)
-            raise ConfigurationError(f"{source}: the value isn't USER:PASSWORD, as the proxy needs it")
+            raise ConfigurationError(f"{source}: proxy credentials must have the format USER:PASSWORD")
     return Proxy(proxy.protocol, proxy.host, proxy.port, user, password, proxy.no_proxy or "")
 
 
@@ -186,9 +186,7 @@ def _to_timedelta(seconds: int | None) -> timedelta | None:
 
 def _validate_parameters(parameters: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
     if reserved := authentication.find_reserved_parameters(parameters):
-        raise ConfigurationError(
-            f"spec.sessionParameters: Freehold sets or relies on {', '.join(reserved)}: remove that"
-        )
+        raise ConfigurationError(f"spec.sessionParameters: must not set {', '.join(reserved)}, which Freehold reserves")
     return tuple(sorted(parameters.items()))
 
 
@@ -198,5 +196,5 @@ def _validate_ca_bundle(bundle: str | None) -> str | None:
         try:
             x509.load_pem_x509_certificates(bundle.encode())
         except ValueError as error:
-            raise ConfigurationError("spec.caBundle holds no certificate in PEM form that can be read") from error
+            raise ConfigurationError("spec.caBundle: must contain valid PEM certificates") from error
     return bundle

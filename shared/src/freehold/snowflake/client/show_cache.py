@@ -211,7 +211,7 @@ class _CacheEntry:
     """Cache state of one scope for one login.
 
     Attributes:
-        snapshot: The latest result.
+        result: The latest result.
         flight: The read in progress.
         rows: Size of the scope when it was last read.
         requests: Time and object name of recent requests, oldest first.
@@ -219,7 +219,7 @@ class _CacheEntry:
         bypass_until: Monotonic time until which objects are queried individually, after a full read failed.
     """
 
-    snapshot: ShowResult | None = None
+    result: ShowResult | None = None
     flight: _InFlightRead | None = None
     rows: int | None = None
     requests: deque[tuple[float, str]] = field(default_factory=lambda: deque(maxlen=_MAX_TRACKED_REQUESTS))
@@ -256,10 +256,10 @@ class ShowCache:
         entry = self._entry(settings, scope)
         not_before = min(not_before, self._clock())
         while True:
-            if entry.snapshot is not None and entry.snapshot.started_at >= not_before:
+            if entry.result is not None and entry.result.started_at >= not_before:
                 metrics.SHOW_CACHE_REQUESTS.labels("hit").inc()
-                metrics.SHOW_CACHE_AGE.observe(self._clock() - entry.snapshot.started_at)
-                return entry.snapshot
+                metrics.SHOW_CACHE_AGE.observe(self._clock() - entry.result.started_at)
+                return entry.result
             existing = entry.flight
             flight = existing or self._start_read(settings, scope, entry)
             if flight.started_at >= not_before and not flight.abandoned:
@@ -279,7 +279,7 @@ class ShowCache:
         entry, now = self._entry(settings, scope), self._clock()
         since = min(not_before, now)
         entry.requests.append((now, object_name))
-        available = any(each is not None and each.started_at >= since for each in (entry.snapshot, entry.flight))
+        available = any(each is not None and each.started_at >= since for each in (entry.result, entry.flight))
         # Look back twice the acceptable age, which covers the last resync of all resources with the same interval.
         requesters = {each for requested_at, each in entry.requests if requested_at >= since - (now - since)}
         if available or (now >= entry.bypass_until and should_cache(scope, len(requesters), entry.rows)):
@@ -314,11 +314,13 @@ class ShowCache:
             more = builder.add(page) and scope.is_full_page(page) and builder.size < MAX_SCOPE_ROWS
         if builder.has_unnamed_rows and not entry.warned:
             entry.warned = True
-            _log.warning("%s has rows without %s; they are asked for one by one", scope.query, scope.name_column)
-        entry.snapshot = snapshot = builder.build(started_at)
-        entry.rows = snapshot.size
+            _log.warning(
+                "%s returned rows without %s; querying those objects individually", scope.query, scope.name_column
+            )
+        entry.result = result = builder.build(started_at)
+        entry.rows = result.size
         self._evict()
-        return snapshot
+        return result
 
     def _entry(self, settings: ConnectionSettings, scope: ShowScope) -> _CacheEntry:
         key = settings, scope
@@ -332,13 +334,13 @@ class ShowCache:
         """Evict expired results, and the least recently used ones that exceed the capacity."""
         cutoff, remaining = self._clock() - _MAX_AGE_SECONDS, self._capacity
         for entry in reversed(self._entries.values()):
-            if entry.snapshot is None:
+            if entry.result is None:
                 continue
-            if entry.snapshot.started_at < cutoff or entry.snapshot.size > remaining:
-                entry.snapshot = None
+            if entry.result.started_at < cutoff or entry.result.size > remaining:
+                entry.result = None
             else:
-                remaining -= entry.snapshot.size
+                remaining -= entry.result.size
 
     @property
     def _cached_rows(self) -> int:
-        return sum(entry.snapshot.size for entry in self._entries.values() if entry.snapshot)
+        return sum(entry.result.size for entry in self._entries.values() if entry.result)

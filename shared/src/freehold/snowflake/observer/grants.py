@@ -66,7 +66,7 @@ async def expand_bulk_grants(names: Sequence[Name | Binding], observer_for: Obse
             rows_by_query[bulk_grant.query] = await observer_for(name).query(bulk_grant.query)
         if len(rows_by_query[bulk_grant.query]) >= SHOW_ROW_LIMIT:
             message = (
-                f"{bulk_grant.query} answered with {SHOW_ROW_LIMIT} rows, its limit: grant on fewer objects at a time"
+                f"{bulk_grant.query} reached its limit of {SHOW_ROW_LIMIT} rows. Grant on fewer objects at a time."
             )
             raise TruncatedResult(message, error_class=ErrorClass.TERMINAL)
         expanded += bulk_grant.expand(rows_by_query[bulk_grant.query])
@@ -237,10 +237,12 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
         ):
             continue
         remedy = (
-            f"run GRANT {privilege} ON ACCOUNT TO ROLE {sql.identifier(roles[0])}" if roles else "name an account role"
+            f"Run GRANT {privilege} ON ACCOUNT TO ROLE {sql.identifier(roles[0])}"
+            if roles
+            else "Transfer it to an account role"
         )
         message = (
-            f"{running_object.target} runs, and its new owner lacks {privilege} for that: {remedy}, or suspend it first"
+            f"{running_object.target} is running, and its new owner lacks {privilege}. {remedy}, or suspend it first."
         )
         return Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True)
     return None

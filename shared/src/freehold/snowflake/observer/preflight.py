@@ -70,8 +70,8 @@ async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | No
             field = f"spec.{kind.name.lower()}"
             return Blocked(
                 Reason.DEPENDENCY_NOT_READY,
-                f"{target} isn't there, so that {observer.target} can't be created: create it, correct {field}Name, "
-                f"or declare a {kind.name} and name that in {field}Ref",
+                f"Cannot create {observer.target}: {target} not found. Create it, correct {field}Name, or reference "
+                f"a {kind.name} resource in {field}Ref.",
             )
     return await _check_prerequisite(observer, spec)
 
@@ -86,7 +86,10 @@ async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocke
     )
     for flag, description in prerequisite.rejected_flags.items():
         if isinstance(observed, Observation) and observed.row.get(flag) == "Y":
-            message = f"{target} is {description}: a {observer.kind.name} needs a standard one, so name another"
+            message = (
+                f"{target} is {description}, but a {observer.kind.name} requires a standard one. Use another "
+                f"{kind.object_type.lower()}."
+            )
             return Blocked(Reason.VALIDATION_FAILED, message)
     return None
 
@@ -98,8 +101,8 @@ async def missing_show_privilege(observer: Observer) -> Blocked | None:
         return None
     return Blocked(
         Reason.NOT_VISIBLE,
-        f"{observer.target} isn't created, since role {observer.role} wouldn't see it: run GRANT {privilege} ON "
-        f"ACCOUNT TO ROLE {sql.identifier(observer.role)}",
+        f"Cannot create {observer.target}: role {observer.role} would not be able to see it. Run GRANT {privilege} "
+        f"ON ACCOUNT TO ROLE {sql.identifier(observer.role)}",
         retryable=True,
     )
 

@@ -130,19 +130,20 @@ def provider_warnings(provider: ProviderConfigSpec) -> tuple[str, ...]:
     warnings = []
     if provider.role in PRIVILEGED_ROLES:
         warnings.append(
-            f"spec.role {qualified([provider.role])} is privileged, and whatever uses this ProviderConfig has its "
-            "rights: give it a role of its own that owns no more than it should"
+            f"spec.role: {qualified([provider.role])} is privileged, and every resource that uses this "
+            "ProviderConfig has its privileges; use a dedicated least-privilege role"
         )
     if _allows(provider.allowed_namespaces or ()) and _allows(provider.allowed_roles or ()):
         warnings.append(
-            "'*' in allowedNamespaces and in allowedRoles: every namespace may work as every role of spec.user"
+            "spec.allowedNamespaces and spec.allowedRoles both contain '*', so every namespace can use every role "
+            "of spec.user"
         )
     return tuple(warnings)
 
 
 def _build_denial(reason: DenialReason, field: str, description: str, owner: str) -> AccessDenial:
-    remedy = "use what it allows, or ask who runs it to extend the list"
-    return AccessDenial(reason, field, f"{description} isn't allowed by {field} of {owner}: {remedy}")
+    remedy = "Use an allowed value, or ask your Freehold administrator to extend the list."
+    return AccessDenial(reason, field, f"{description} is not allowed by {field} of {owner}. {remedy}")
 
 
 def _privileged_role_uses(provider: ProviderConfigSpec, request: AccessRequest) -> Iterator[tuple[str, str]]:
@@ -154,7 +155,7 @@ def _privileged_role_uses(provider: ProviderConfigSpec, request: AccessRequest) 
     for name in request.names:
         for grant, role in _EQUIVALENT_ROLE_BY_GRANT.items():
             if str(name).startswith(f"{grant} "):
-                yield role, f"{grant}, which may be as good as privileged role {qualified([role])},"
+                yield role, f"{grant}, which can be equivalent to privileged role {qualified([role])},"
 
 
 def _account_roles(request: AccessRequest) -> Iterator[str]:
@@ -204,7 +205,7 @@ def _violations(
         if provider.allowed_roles and role != provider.role and not _allows(provider.allowed_roles, role):
             yield "RoleNotAllowed", "allowedRoles", f"role {qualified([role])}"
     if request.namespace != provider_namespace and _affects_provider_role(provider, request):
-        yield "RoleNotAllowed", "allowedRoles", f"what is done to the role that Freehold works as, {provider.role},"
+        yield "RoleNotAllowed", "allowedRoles", f"granting or changing Freehold's role {provider.role}"
 
 
 def _broad_scope_violations(

@@ -44,7 +44,7 @@ from freehold.snowflake.planner.state import (
     visibility_hint,
 )
 
-_ADOPT_HINT = "Set managementPolicies.adoptionPolicy to adopt"
+_ADOPT_HINT = "set managementPolicies.adoptionPolicy to adopt"
 
 _CORRECTABLE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
 _UNSAFE_CHANGES = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
@@ -84,14 +84,19 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
 
 def check_paused(spec: SnowflakeSpec) -> Blocked | None:
     """Return a blocker if `spec.paused` is true, or None."""
-    return Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent") if spec.paused else None
+    return (
+        Blocked(Reason.RECONCILE_PAUSED, "Reconciliation is paused. To resume, set spec.paused to false.")
+        if spec.paused
+        else None
+    )
 
 
 def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> InSync | Blocked:
     if isinstance(observed, Observation):
         return InSync()
     return Blocked(
-        Reason.OBSERVE_ONLY, f"{format_not_visible(subject)}, and it is only observed. {visibility_hint(subject)}"
+        Reason.OBSERVE_ONLY,
+        f"{format_not_visible(subject)}, and the resource is observe-only. {visibility_hint(subject)}",
     )
 
 
@@ -118,7 +123,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     )
     if not to_apply and health_error:
         hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
-        return Blocked(Reason.UNUSABLE, f"{subject} can't be used: {health_error}. To replace it, {hint}")
+        return Blocked(
+            Reason.UNUSABLE, f"{subject} is unusable: {health_error.removesuffix('.')}. To replace it, {hint}"
+        )
     if not diffs and isinstance(health, Pending):
         return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
     if not to_apply:
@@ -126,8 +133,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     if subject.update_attempts >= MAX_UPDATE_ATTEMPTS:
         return Blocked(
             Reason.NOT_CONVERGING,
-            f"{subject}: {format_diffs(to_apply)}, also after {subject.update_attempts} updates. Something changes it back, or Snowflake "
-            "stores another value: align the manifest or find who changes it",
+            f"{subject} still differs after {subject.update_attempts} updates: {format_diffs(to_apply)}. Another "
+            "client reverts the change, or Snowflake stores a different value. Update the spec or stop the other "
+            "client.",
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
@@ -171,7 +179,8 @@ def _decide_recreate(
 ) -> Recreate | Blocked:
     if reason := retention_reason(subject):
         return Blocked(
-            Reason.IMMUTABLE_FIELD, f"{subject}: {format_diffs(unsafe) or health_error}. It isn't recreated: {reason}"
+            Reason.IMMUTABLE_FIELD,
+            f"{subject}: {format_diffs(unsafe) or health_error}. It cannot be recreated because {reason}.",
         )
     return blocked_in_flight(subject) if subject.in_flight else Recreate(unsafe)
 
@@ -187,7 +196,7 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
         return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
     details = ". ".join(each.message_with_remedy for each in rejected)
     hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
-    message = f"{subject}: {details}. Nothing is sent that would lose data. Change the manifest back, or {hint}"
+    message = f"{subject}: {details}. The change was not applied because it would lose data. Revert it, or {hint}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
@@ -199,9 +208,8 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
         owner = f"role {observed.owner}" if observed.owner else "another role"
         return Blocked(
             Reason.OWNED_BY_ANOTHER_ROLE,
-            f"{subject} belongs to {owner}, not to {subject.role}: a future OWNERSHIP grant may have taken it at "
-            f"birth, or somebody else has put it there. GRANT OWNERSHIP on it to role {subject.role}, or use another "
-            "name",
+            f"{subject} is owned by {owner}, not by {subject.role}. A future OWNERSHIP grant may have applied to it, "
+            f"or another user created it. Run GRANT OWNERSHIP on it to role {subject.role}, or use another name.",
         )
     replaced = subject.claim is not None and subject.claim.ownership is not None
     if _should_adopt(subject) or _is_already_ours(subject, observed):
@@ -210,59 +218,57 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
         denial = subject.kind.adoption.check(observed)
         if denial is None:
             return RecordOwnership("adopted")
-        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} can't be adopted: {denial}")
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} cannot be adopted: {denial}")
     if replaced:
-        return Blocked(Reason.REPLACED, f"{subject} {_format_replaced(observed)}. {_ADOPT_HINT} to take it over")
+        return Blocked(Reason.REPLACED, f"{subject} {_format_replaced(observed)}. To manage it, {_ADOPT_HINT}.")
     owner = f", owned by role {observed.owner}" if observed.owner else ""
     return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
-        f"{subject} exists already{owner}, and Freehold hasn't made it: it is left alone. Use another name, or set "
-        "managementPolicies.adoptionPolicy to adopt",
+        f"{subject} already exists{owner}, and is not managed by Freehold. Use another name, or {_ADOPT_HINT}.",
     )
 
 
 def _format_replaced(observed: Observation) -> str:
     if observed.created_on == NO_TIMESTAMP:
-        return "was set to something else, and not by Freehold: it is neither changed nor taken away"
+        return "was set to another value outside Freehold. Freehold will not change or remove it"
     created_on = observed.created_on.isoformat()
-    return f"was replaced by another object at {created_on}, which isn't Freehold's: it is neither altered nor dropped"
+    return f"was replaced by an unmanaged object at {created_on}. Freehold will not alter or drop it"
 
 
 def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked:
     owner = f", owned by role {observed.owner}" if observed.owner else ""
     return Blocked(
         Reason.NOT_VISIBLE,
-        f"role {subject.role} sees that {subject} is there{owner}, and may read nothing of it: "
-        f"{observed.unreadable}. Grant the role the ownership, or a privilege on it",
+        f"{subject} exists{owner}, but role {subject.role} cannot read it: {observed.unreadable.removesuffix('.')}. "
+        "Grant the role ownership or a privilege on it.",
         retryable=True,
     )
 
 
 def _block_name_taken(subject: ReconcileInput) -> Blocked:
-    claim, other_unique_fields = (
-        subject.claim,
-        "".join(f", or its {field}" for field in subject.kind.create.unique_fields),
-    )
+    claim = subject.claim
+    other_unique_fields = "".join(f" or its {field}" for field in subject.kind.create.unique_fields)
     if other_unique_fields:
         return Blocked(
             Reason.RESOURCE_ALREADY_EXISTS,
-            f"the name of {subject}{other_unique_fields}, is taken, a CREATE says, and {format_not_visible(subject)}. Choose others, or ask whose "
-            f"they are; once they are free, set the annotation {RECONCILE_NOW} to any new value",
+            f"CREATE failed because the name of {subject}{other_unique_fields} is already in use, and role "
+            f"{subject.role} cannot see the object. Use other values, or free them and set the annotation "
+            f"{RECONCILE_NOW} to a new value.",
         )
     if _should_adopt(subject) or (claim and (claim.ownership or has_pending_create(claim))):
         return Blocked(
             Reason.NOT_VISIBLE,
-            f"{format_not_visible(subject)}, but it exists: a CREATE says so. {visibility_hint(subject)}",
+            f"{format_not_visible(subject)}, but CREATE reports that it exists. {visibility_hint(subject)}",
         )
     return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
-        f"the name of {subject} is taken by an object that role {subject.role} can't see, a CREATE says. Use another "
-        f"name, or ask its owner; once the name is free, set the annotation {RECONCILE_NOW} to any new value",
+        f"CREATE failed because the name of {subject} is in use by an object that role {subject.role} cannot see. "
+        f"Use another name, or ask the owner to free it and set the annotation {RECONCILE_NOW} to a new value.",
     )
 
 
 def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:
-    policies, spec = subject.spec.management_policies, subject.spec
+    policies = subject.spec.management_policies
     if subject.claim and subject.claim.intent:
         # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
         # deleted and created again.
@@ -272,18 +278,18 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
     )
     if not should_stop:
         return Create()
-    recreate_hint = "set managementPolicies.missingPolicy to Recreate to have it made anew"
+    recreate_hint = "To recreate it, set managementPolicies.missingPolicy to Recreate."
     if observed is Absence.PROVED:
         undrop = (
-            f"UNDROP {subject.kind.object_type} {subject.target.name} may bring it back, or "
+            f"To restore it, try UNDROP {subject.kind.object_type} {subject.target.name}. "
             if subject.kind.show.history
             else ""
         )
-        message = f"{subject} has disappeared from Snowflake: {undrop}{recreate_hint}"
+        message = f"{subject} no longer exists in Snowflake. {undrop}{recreate_hint}"
         return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message, condition="DriftDetected")
     return Blocked(
         Reason.NOT_VISIBLE,
-        f"{format_not_visible(subject)}: it may be gone. {visibility_hint(subject)}, or {recreate_hint}",
+        f"{format_not_visible(subject)}, which may have been dropped. {visibility_hint(subject)}. {recreate_hint}",
     )
 
 

@@ -14,6 +14,7 @@ from datetime import datetime, timedelta
 
 from freehold.api.annotations import CONFIRMED_UNTIL, TRANSFER_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.text import pluralize
 from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Object
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
@@ -60,19 +61,20 @@ def decide_deletion(
     """
     claim, spec = subject.claim, subject.spec
     if claim is None or (claim.ownership is None and not has_pending_create(claim)):
-        return Release(False, f"{subject} was never Freehold's: nothing is dropped")
+        return Release(False, f"{subject} was never managed by Freehold, so nothing was dropped")
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
     if subject.transfer_target and not subject.abandoned:
         return _decide_transfer(subject, subject.transfer_target)
     if reason := retention_reason(subject):
-        return Release(True, f"{subject} stays in Snowflake: {reason}")
+        return Release(True, f"{subject} is retained in Snowflake because {reason}")
     if subject.invalid_annotation:
         return Blocked(
-            Reason.DELETE_BLOCKED, f"{subject} may be meant to stay: {subject.invalid_annotation}. Correct or remove it"
+            Reason.DELETE_BLOCKED,
+            f"{subject} is not dropped because {subject.invalid_annotation}. Correct or remove the annotation.",
         )
     if spec.paused:
-        return Blocked(Reason.DELETE_BLOCKED, f"{subject} isn't dropped while spec.paused is true: set it to false")
+        return Blocked(Reason.DELETE_BLOCKED, f"{subject} is not dropped while spec.paused is true. Set it to false.")
     if subject.in_flight == "CREATE OR ALTER":
         return blocked_in_flight(subject)
     return Observe() if observed is None else _decide_drop(subject, claim, observed)
@@ -86,7 +88,7 @@ def _decide_drop(
         observed = Absence.UNPROVED
     if isinstance(observed, Observation):
         if subject.kind.reverts_on_delete(subject.spec) and subject.kind.is_already_ours(observed.row, subject.role):
-            return Release(False, f"{subject} is role {subject.role}'s already")
+            return Release(False, f"{subject} is already owned by role {subject.role}")
         if matches_ownership(claim.ownership, subject.kind, observed):
             reason = subject.kind.drop.veto and subject.kind.drop.veto(observed)
             return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
@@ -95,12 +97,13 @@ def _decide_drop(
     if observed is not Absence.UNPROVED and subject.in_flight and has_pending_create(claim):
         return blocked_in_flight(subject)
     if isinstance(observed, Observation):
-        return Release(False, f"{subject} is another object of the same name by now: nothing is dropped")
+        return Release(False, f"{subject} was replaced by an unmanaged object, so nothing was dropped")
     if observed is Absence.PROVED:
-        return Release(False, f"{subject} is gone already")
+        return Release(False, f"{subject} no longer exists")
     return Blocked(
         Reason.NOT_VISIBLE,
-        f"{format_not_visible(subject)}, so that it can't be told whether it still exists. {visibility_hint(subject)}",
+        f"{format_not_visible(subject)}, so Freehold cannot confirm that it no longer exists. "
+        f"{visibility_hint(subject)}",
         retryable=True,
     )
 
@@ -111,8 +114,9 @@ def _decide_transfer(subject: ReconcileInput, transfer_target: TransferTarget) -
     # The message does not say which cause applies, to avoid revealing resources in other namespaces.
     return Blocked(
         Reason.DELETE_BLOCKED,
-        f"{subject} is to be handed over to {transfer_target.holder}, which isn't there, or doesn't stand for the same object: "
-        f"apply it, or remove the annotation {TRANSFER_ANNOTATION} to have the deletionPolicy decide",
+        f"{subject} cannot be transferred to {transfer_target.holder}, which does not exist or does not manage the "
+        f"same object. Apply that resource, or remove the annotation {TRANSFER_ANNOTATION} to follow the "
+        "deletionPolicy.",
         retryable=True,
     )
 
@@ -123,7 +127,7 @@ def check_children(subject: ReconcileInput, children: Sequence[str]) -> Blocked 
         return None
     return Blocked(
         Reason.DELETE_BLOCKED,
-        f"{subject} holds the objects of {format_names(children)}: delete these first, then it is dropped",
+        f"{subject} contains objects managed by {format_names(children)}. Delete those resources first.",
     )
 
 
@@ -143,7 +147,7 @@ def blocked_by_foreign_attachments(subject: ReconcileInput, names: Sequence[str]
     """Return the blocker for an object that cannot be dropped until others remove the named attachments."""
     return Blocked(
         Reason.DELETE_BLOCKED,
-        f"{subject} has {format_names(names)} on it, which others have set: take it off, then it is dropped",
+        f"{subject} has attachments that this resource does not manage: {format_names(names)}. Remove them first.",
         retryable=True,
     )
 
@@ -157,18 +161,16 @@ def drop_blocker(
         results: Each checked blocker with the names of the objects that it found.
         complete: The role can see every object, so the results are exhaustive.
     """
-    force_hint = f', or set the annotation freehold.dev/force-destroy: "true" to drop {subject} with all that is inside'
+    force_hint = f'. To drop {subject} with all its contents, set the annotation freehold.dev/force-destroy: "true"'
     for blocker, names in results:
         if names:
-            return Blocked(
-                Reason.DELETE_BLOCKED,
-                f"{subject} holds {format_names(names)}: {blocker.remedy}{force_hint if blocker.forceable else ''}",
-                retryable=True,
-            )
+            remedy = blocker.remedy.removesuffix(".") + (force_hint if blocker.forceable else "")
+            return Blocked(Reason.DELETE_BLOCKED, f"{subject} contains {format_names(names)}: {remedy}", retryable=True)
     if not complete and not all(blocker.complete for blocker, _ in results):
         return Blocked(
             Reason.DELETE_BLOCKED,
-            f"role {subject.role} can't see whether {subject} is empty: run {format_resolve_all_grant(subject)}{force_hint}",
+            f"role {subject.role} cannot verify that {subject} is empty. Run "
+            f"{format_resolve_all_grant(subject)}{force_hint}",
             retryable=True,
         )
     return None
@@ -178,8 +180,8 @@ def blocked_revoke_ineffective(target: Target, role: str, observed: Observation)
     """Return the blocker for a grant that still exists after our role revoked it."""
     return Blocked(
         Reason.DELETE_BLOCKED,
-        f"{target} is still there after its REVOKE{format_grantors(observed)}: role {role} takes back only what it has granted "
-        "itself. Have its grantor, or a role with MANAGE GRANTS, revoke it",
+        f"{target} still exists after REVOKE{format_grantors(observed)}. Role {role} can revoke only its own grants. "
+        "Revoke it as the grantor or as a role with MANAGE GRANTS.",
     )
 
 
@@ -188,7 +190,7 @@ def also_revoked(role: str, observed: Observation, *, manages_grants: bool) -> s
     grantors = observed.row.get("granted_by")
     if not grantors or grantors == role or not manages_grants:
         return ""
-    return f". With MANAGE GRANTS, role {role} takes back what every grantor has granted, who is {grantors}"
+    return f". Role {role} has MANAGE GRANTS, so REVOKE also removes the grants made by {grantors}"
 
 
 def format_grantors(observed: Observation) -> str:
@@ -201,18 +203,18 @@ def retention_reason(subject: ReconcileInput) -> str | None:
     """Return the reason the object must stay in Snowflake, or None."""
     claim, spec = subject.claim, subject.spec
     if not subject.kind.can_drop(subject.target) and not subject.kind.reverts_on_delete(spec):
-        return "it can only be given to somebody else"
+        return "ownership can only be transferred, not revoked"
     if subject.abandoned:
-        return "an annotation of its resource, or of the ProviderConfig, abandons it"
+        return "an annotation on the resource or its ProviderConfig abandons it"
     if spec.deletion_policy == "Orphan":
         return "deletionPolicy is Orphan"
     if spec.deletion_policy is None and subject.orphan_by_default:
-        return "deletionPolicy isn't set, and the ProviderConfig's deletion.default is Orphan"
+        return "deletionPolicy is not set and the ProviderConfig's deletion.default is Orphan"
     if spec.management_policies.observe_only:
-        return "it is only observed"
+        return "the resource is observe-only"
     adopted = claim is not None and claim.ownership is not None and claim.ownership.origin == "adopted"
     if adopted and subject.kind.holds_data and spec.deletion_policy is None:
-        return "it was adopted and holds data, and deletionPolicy: Delete isn't written out"
+        return "it was adopted, holds data, and deletionPolicy is not explicitly set to Delete"
     return None
 
 
@@ -231,9 +233,9 @@ def check_update_lockout(
     locking = [each for each in diffs if lockout.breaks_login(target, each, CurrentLogin(user, fingerprint))]
     if not locking:
         return None
-    remedy = "change how the ProviderConfig logs in first, or change the manifest back"
+    remedy = "Change the ProviderConfig's login first, or revert the change."
     cause = "logs in as this user" if lockout.is_user else "depends on this setting to log in"
-    message = f"{target}: {format_diffs(locking)}. Freehold {cause}, and would lock itself out: {remedy}"
+    message = f"{target}: {format_diffs(locking)}. Freehold {cause} and would lock itself out. {remedy}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
@@ -241,7 +243,7 @@ def check_drop_lockout(kind: Kind, target: Target, users: Container[str | None])
     """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
     if not (kind.lockout and kind.lockout.is_user) or target.parts[-1] not in users:
         return None
-    message = f"a ProviderConfig logs in as {target}: have it log in as another user first, or delete it"
+    message = f"A ProviderConfig logs in as {target}. Change its user or delete it first."
     return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)
 
 
@@ -263,17 +265,19 @@ def check_drop_limit(config: Object, now: datetime, *, pending: int = 0) -> Bloc
     limit, until = hourly_drop_limit(config), deletions_confirmed_until(config.annotations)
     if limit is None or len(recent_drops(config, now)) + pending < limit or (until is not None and now < until):
         return None
-    invalid_note = f" (it is {text!r} now)" if (text := invalid_confirmation(config.annotations)) else ""
+    invalid_note = (
+        f" (the current value {text!r} is invalid)" if (text := invalid_confirmation(config.annotations)) else ""
+    )
     rule = (
-        f"no more than {limit} of the objects that hold data be dropped in an hour, and that many were. It goes on by "
-        "itself when the hour has room again; to go on at once"
+        f"reached its limit of {pluralize(limit, 'drop')} per hour for objects that hold data. Deletion resumes "
+        "automatically. To continue now"
         if limit
-        else "no object that holds data be dropped without a confirmation. To go on"
+        else "requires confirmation to drop objects that hold data. To confirm"
     )
     return Blocked(
         Reason.DELETE_BLOCKED,
-        f"ProviderConfig {config.namespace}/{config.name} lets {rule}, set the annotation {CONFIRMED_UNTIL} of the "
-        f"ProviderConfig to a time to come, as {EXAMPLE_TIMESTAMP}{invalid_note}",
+        f"ProviderConfig {config.namespace}/{config.name} {rule}, set its annotation {CONFIRMED_UNTIL} to a future "
+        f"time in the format {EXAMPLE_TIMESTAMP}{invalid_note}.",
         retryable=True,
     )
 

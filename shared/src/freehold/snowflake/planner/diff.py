@@ -43,7 +43,7 @@ def diff_write_only_fields(
         read, _ = kind.write_only[path]
         changed = name not in tracked and any(each.partition("=")[0] == name.partition("=")[0] for each in tracked)
         if changed and name in unsent and read(spec) is not None:
-            message = "isn't what the object was created with"
+            message = "differs from the value that the object was created with"
             yield FieldDiff(
                 "", read(spec), UNKNOWN, Change.RECREATE, message=message, causes=(name,), field=_write_only_field(path)
             )
@@ -253,7 +253,7 @@ def spec_warnings(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return warnings about a spec that is valid but probably unintended."""
     name = getattr(spec, "name", None)
     quoting = (
-        (f"spec.name {name!r} is stored as written: people must put it in double quotes in their SQL",)
+        (f"spec.name: {name!r} is case-sensitive and must be double-quoted in SQL",)
         if isinstance(name, str) and needs_quotes(name)
         else ()
     )

@@ -26,19 +26,19 @@ class AbsenceProof(StrEnum):
 
 _TRADE_OFFS = {
     AbsenceProof.RESOLVE_ALL: (
-        "RESOLVE ALL shows the role every object of the account, and nothing in it: what it doesn't see is gone.",
-        "It costs that the names of all objects are known to it.",
+        "RESOLVE ALL lets the role see every object, but not its contents, so Freehold can confirm a drop.",
+        "Trade-off: the role can list the names of all objects in the account.",
     ),
     AbsenceProof.MANAGE_GRANTS: (
-        "MANAGE GRANTS shows the role every object of the account, and has it grant and revoke anything to and from",
-        "anybody. It takes that to declare privileges on the account, on what others own, and who owns what.",
-        "It costs that the role is as good as SECURITYADMIN, and that its REVOKE takes away what all have granted.",
+        "MANAGE GRANTS lets the role see every object and grant or revoke any privilege. It is required to manage",
+        "account privileges, privileges on objects of other roles, and ownership.",
+        "Trade-off: the role is equivalent to SECURITYADMIN, and its REVOKE removes the grants of all grantors.",
     ),
     AbsenceProof.NONE: (
-        "The role sees only what it has a privilege on, so that what is gone looks like what is hidden from it.",
-        "It costs that a resource whose object isn't seen stays, as NotVisible, until somebody grants a privilege or",
-        "sets freehold.dev/abandon-on-delete, and that a database is dropped by freehold.dev/force-destroy alone.",
-        "Nor can it assign a role to one that it doesn't see, such as SYSADMIN.",
+        "The role sees only objects that it has a privilege on, so it cannot distinguish dropped from hidden ones.",
+        "Trade-off: a resource whose object is not visible stays NotVisible until you grant a privilege or set",
+        "freehold.dev/abandon-on-delete. Dropping a database requires freehold.dev/force-destroy.",
+        "The role also cannot grant roles to a role that it cannot see, such as SYSADMIN.",
     ),
 }
 
@@ -76,10 +76,10 @@ def required_grants(
         yield ScriptGrant(build_account_grant((privilege,), role), purpose)
     if absence is not AbsenceProof.NONE:
         privilege = absence.value.replace("-", " ").upper()
-        yield ScriptGrant(build_account_grant((privilege,), role), "proof that something is gone")
+        yield ScriptGrant(build_account_grant((privilege,), role), "to confirm that an object no longer exists")
     if warehouse is not None:
         securable = sql.sql("WAREHOUSE {name}", name=sql.identifier(warehouse))
-        yield ScriptGrant(_build_grant(("USAGE",), securable, role), "to ask where tags and policies are set")
+        yield ScriptGrant(_build_grant(("USAGE",), securable, role), "to query tag and policy references")
     for database in dict.fromkeys((*databases, *(schema[0] for schema in schemas))):
         create_privileges = _create_privileges(selected_kinds, Scope.DATABASE) if database in databases else ()
         yield ScriptGrant(
@@ -95,12 +95,12 @@ def render_script(
 ) -> Iterator[str]:
     """Yield the lines of the script. If `user` is given, the role is granted to that user."""
     role_name = sql.identifier(role)
-    yield "-- The role that Freehold works as. Run this as ACCOUNTADMIN, who alone may grant some of it; again at will."
+    yield "-- Creates Freehold's role. Run as ACCOUNTADMIN, which some grants require. Safe to run again."
     yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
     for grant in statements:
         yield f"{grant.statement};" + (f" -- {grant.purpose}" if grant.purpose else "")
-    yield "-- Whoever has SYSADMIN may do with what Freehold makes as Freehold may."
+    yield "-- Lets SYSADMIN manage the objects that Freehold creates."
     yield f"GRANT ROLE {role_name} TO ROLE SYSADMIN;"
     if user is not None:
         yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
@@ -120,7 +120,7 @@ def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
     if kind.scope is Scope.ACCOUNT and kind.create_privilege:
         yield kind.create_privilege, ""
     if kind.show.required_privilege:
-        yield kind.show.required_privilege, "to see it:"
+        yield kind.show.required_privilege, "to observe"
     for privilege, fields in kind.privileges.items():
         yield privilege, fields and f"{fields} of"
 

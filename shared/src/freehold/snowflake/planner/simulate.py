@@ -46,7 +46,7 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
         return simulate(replace(subject, claim=owned_claim, changed=all_fields, unsent=all_fields), observed)
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
-        raise TypeError(f"{decision} of {subject}, which has been looked at and has a claim")
+        raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")
     return subject, decision
 
 

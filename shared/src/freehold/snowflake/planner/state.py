@@ -193,7 +193,7 @@ class Release:
 def blocked_in_flight(subject: ReconcileInput) -> Blocked:
     """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
     return Blocked(
-        Reason.DELETING, f"a {subject.in_flight} of {subject} may still be under way, which must be over first"
+        Reason.DELETING, f"Waiting for an earlier {subject.in_flight} of {subject}, which may still be running."
     )
 
 
@@ -251,7 +251,7 @@ def format_diffs(diffs: Sequence[FieldDiff]) -> str:
 
 
 def format_not_visible(subject: ReconcileInput) -> str:
-    return f"role {subject.role} doesn't see {subject}"
+    return f"role {subject.role} cannot see {subject}"
 
 
 def visibility_hint(subject: ReconcileInput) -> str:
@@ -288,7 +288,7 @@ def _annotation_error(holder: Holder, annotations: Mapping[str, str], provider: 
     flags = {ABANDON: annotations.get(ABANDON), ABANDON_DEPENDENTS: provider.get(ABANDON_DEPENDENTS)}
     for name, value in flags.items():
         if value not in (None, "true", "false"):
-            return f'the annotation {name} is neither "true" nor "false"'
+            return f'the annotation {name} is not "true" or "false"'
     if TRANSFER_ANNOTATION in annotations and transfer_target(holder, annotations) is None:
-        return f"the annotation {TRANSFER_ANNOTATION} isn't the <namespace>/<name> of another resource"
+        return f"the annotation {TRANSFER_ANNOTATION} is not the <namespace>/<name> of another resource"
     return None

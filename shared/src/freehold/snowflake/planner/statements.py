@@ -15,11 +15,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind, create_clause
 from freehold.snowflake.model.observation import Observation, Unknown
-from freehold.snowflake.model.property import (
-    Change,
-    Property,
-    Target,
-)
+from freehold.snowflake.model.property import Change, Property, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
 
@@ -180,7 +176,7 @@ def with_recreate_fallback(
     ):
         return diffs
     missing = () if unsupported else _values_lost(kind, spec, observation, diffs)
-    remedy = f"it could be redefined in place if the manifest said {', '.join(missing)}, too" if missing else ""
+    remedy = f"to change it in place, also set {', '.join(missing)} in the spec" if missing else ""
     return tuple(
         replace(each, change=Change.RECREATE, remedy=remedy) if each.change is Change.CREATE_OR_ALTER else each
         for each in diffs
@@ -236,9 +232,7 @@ def _uses_separate_statements(prop: Property) -> bool:
 
 
 def _is_lost_if_omitted(prop: Property, observation: Observation) -> bool:
-    """Return True if omitting the field would reset a value on the object. Parameters and write-only fields are
-    ignored.
-    """
+    """Return True if omitting the field would reset a value. Ignores parameters and write-only fields."""
     observable = prop.observe is not None and not prop.source.startswith("parameters.")
     if not prop.managed or not prop.allowed_in_create(or_alter=True) or not observable:
         return False

@@ -24,7 +24,7 @@ def _nul_errors(path: str, value: object) -> Iterator[str]:
     """Yield an error for each string that contains NUL, which a parser could take as the end of the statement."""
     if isinstance(value, str):
         if "\0" in value:
-            yield f"{path}: it holds a NUL character: take that out"
+            yield f"{path}: must not contain a NUL character"
     elif isinstance(value, Model):
         fields = type(value).model_fields
         for attribute in sorted(value.model_fields_set):
@@ -89,7 +89,8 @@ def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
 def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
     """Return a message for each spec change that requires recreating the object."""
     return tuple(
-        f"spec.{field.name} can't change from {field.property.format_value(before)} to {field.property.format_value(after)}"
+        f"spec.{field.name} cannot be changed from {field.property.format_value(before)} to "
+        f"{field.property.format_value(after)}"
         for field, before, after in diff.changes_requiring_recreate(kind, old, new)
     )
 
@@ -105,9 +106,9 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
     if before == after:
         return None
     return (
-        f"spec.arguments can't change from ({', '.join(before)}) to ({', '.join(after)}): the types belong to the "
-        f"name, and the {kind.object_type.lower()} of these is another one. Declare it in a resource of its own, and "
-        "delete this one once nobody calls it any more"
+        f"spec.arguments cannot be changed from ({', '.join(before)}) to ({', '.join(after)}) because the argument "
+        f"types identify the {kind.object_type.lower()}; create a new resource, and delete this one when it has no "
+        "more callers"
     )
 
 
@@ -120,7 +121,7 @@ def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_ap
         already_applied: The force-new annotation has already been applied for this spec.
     """
     hint = force_new_hint(spec_hash, already_applied=already_applied)
-    return f"{'; '.join(changes)}: the object would have to be dropped and created again. Change it back, or {hint}"
+    return f"{'; '.join(changes)}. This requires recreating the object. Revert the change, or {hint}"
 
 
 def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
@@ -130,9 +131,11 @@ def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
         already_applied: The force-new annotation has already been applied for this spec.
     """
     if already_applied:
-        return f"change something else as well: the annotation {FORCE_NEW_ANNOTATION} has had its effect for this spec"
+        return (
+            f"change another field too, because the annotation {FORCE_NEW_ANNOTATION} was already applied to this spec"
+        )
     annotation = f"{FORCE_NEW_ANNOTATION}: {spec_hash}"
-    return f"set the annotation {annotation} to have it dropped with all that it holds and created anew"
+    return f"set the annotation {annotation} to drop the object with all its data and recreate it"
 
 
 def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:

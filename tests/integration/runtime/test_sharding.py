@@ -272,7 +272,7 @@ def test_after_kill_only_create_with_unknown_outcome_is_delayed(scenario: Shardi
     scenario.emulator.fault("^CREATE DATABASE ROLE", "hang")
     scenario.apply("killed", "first")
     scenario.sender("CREATE", "killed").kill()
-    scenario.tenant.wait_for_reason("DatabaseRole", "killed", "ReconcileError", containing="may still be under way")
+    scenario.tenant.wait_for_reason("DatabaseRole", "killed", "ReconcileError", containing="may still be running")
     scenario.tenant.apply("DatabaseRole", "neighbour", spec={"name": "NEIGHBOUR", "databaseName": "killed"})
     scenario.apply_and_wait("killed", "first")
     lost, sibling, *_, again = scenario.statements("CREATE", "killed")

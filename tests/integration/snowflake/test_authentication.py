@@ -312,7 +312,7 @@ async def test_workload_token_is_reread_for_each_login(
         await snowflake.verify(settings.with_role("OTHER"))
 
 
-@pytest.mark.parametrize(("content", "message"), [(None, "No such file"), ("", "no JSON web token")])
+@pytest.mark.parametrize(("content", "message"), [(None, "No such file"), ("", "not a JSON Web Token")])
 async def test_missing_workload_token_is_reported_until_it_appears(
     content: str | None, message: str, provider: ProviderSetup, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:

@@ -198,7 +198,7 @@ async def test_session_setup_error_names_user_of_default_role(
     snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
 ) -> None:
     emulator.faults.add(Fault(match="^USE SECONDARY ROLES", action="error"))
-    with pytest.raises(LoginFailed, match="couldn't be set up for the default role of user OPERATOR: "):
+    with pytest.raises(LoginFailed, match="cannot set up the session for the default role of user OPERATOR: "):
         await snowflake.verify(replace(settings, role=None))
 
 

@@ -83,14 +83,14 @@ ERROR_RESPONSES = {
     "hidden": (
         http_response("400 Bad Request", b'{"error":"canary%/ is wrong"}'),
         CredentialsRefused,
-        "status 400; correct",
+        "status 400. Check",
     ),
-    "not found": (http_response("404 Not Found", b"404"), CredentialsRefused, "status 404; correct spec.oauth"),
-    "no token": (http_response("200 OK", b"{}"), CredentialsRefused, "no access_token in the answer"),
-    "no JSON": (http_response("200 OK", b"<html>"), CredentialsRefused, "no access_token in the answer"),
+    "not found": (http_response("404 Not Found", b"404"), CredentialsRefused, "status 404. Check spec.oauth"),
+    "no token": (http_response("200 OK", b"{}"), CredentialsRefused, "response has no access_token"),
+    "no JSON": (http_response("200 OK", b"<html>"), CredentialsRefused, "response has no access_token"),
     "busy": (http_response("503 Service Unavailable", b"busy"), LoginFailed, "status 503"),
     "rate limited": (http_response("429 Too Many Requests"), LoginFailed, "status 429"),
-    "cut": (b"HTTP/1.1", Unreachable, "no answer from the token endpoint"),
+    "cut": (b"HTTP/1.1", Unreachable, "no response from the token endpoint"),
 }
 
 
@@ -116,7 +116,7 @@ async def test_token_endpoint_redirect_is_not_followed(session: ConnectionSettin
         async with serving(
             FixedResponseServer(http_response("307 Temporary Redirect", b"", location)), certificate
         ) as port:
-            with pytest.raises(CredentialsRefused, match="redirects aren't followed"):
+            with pytest.raises(CredentialsRefused, match="Redirects are not followed"):
                 await fetch_token(client(port), session, 5)
 
     assert redirect_target.requests == []
@@ -149,7 +149,7 @@ async def test_unresponsive_token_endpoint_times_out(session: ConnectionSettings
         writer.close()
 
     async with serving(never_respond, certificate) as port:
-        with pytest.raises(Unreachable, match="it took too long"):
+        with pytest.raises(Unreachable, match="timed out"):
             await fetch_token(client(port), session, 0.2)
 
 

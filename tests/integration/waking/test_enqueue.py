@@ -120,9 +120,7 @@ def test_reconcile_now_triggers_immediate_deep_observation(tenant: Tenant, name:
 def test_missing_parent_given_by_name_is_reported_without_create_attempt(tenant: Tenant, name: str) -> None:
     before = tenant.emulator.sequence
     tenant.apply("Schema", "s", spec={"name": "S", "databaseName": name})
-    (message,) = tenant.wait_for_reason(
-        "schema", "s", "DependencyNotReady", containing=f'database "{name}" isn\'t there'
-    )
+    (message,) = tenant.wait_for_reason("schema", "s", "DependencyNotReady", containing=f'database "{name}" not found')
     assert "spec.databaseRef" in message
     assert not tenant.emulator.statements("^CREATE", since=before)
     assert [each.get("createAttempt") for each in tenant.claims(f'{name}"."S')] == [None]

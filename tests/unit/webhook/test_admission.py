@@ -181,8 +181,8 @@ async def test_provider_closed_to_namespace_is_denied(env: AdmissionEnv) -> None
     result = await env.submit("Database", "a", "x", spec)
     assert (result.outcome, result.cause) == (Outcome.DENIED, "NamespaceNotAllowed")
     assert result.message == (
-        "namespace a isn't allowed by allowedNamespaces of ProviderConfig platform/x: use what it allows, or ask who "
-        "runs it to extend the list"
+        "namespace a is not allowed by allowedNamespaces of ProviderConfig platform/x. Use an allowed value, or ask "
+        "your Freehold administrator to extend the list."
     )
 
 
@@ -365,7 +365,7 @@ async def test_disallowed_resource_can_still_be_paused(env: AdmissionEnv) -> Non
 async def test_immutable_change_is_denied_with_both_values(env: AdmissionEnv) -> None:
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"})
     assert result.outcome is Outcome.DENIED
-    assert "spec.transient can't change from not set to true" in result.message
+    assert "spec.transient cannot be changed from not set to true" in result.message
     assert f"freehold.dev/force-new: {FORCE_NEW_HASH}" in result.message
 
 
@@ -374,7 +374,7 @@ async def test_recreation_requires_matching_force_new_hash(env: AdmissionEnv, sp
     annotations = {"freehold.dev/force-new": spec_hash}
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"}, annotations=annotations)
     assert result.outcome is outcome
-    assert result.outcome is Outcome.DENIED or any("dropped and created again" in each for each in result.warnings)
+    assert result.outcome is Outcome.DENIED or any("requires recreating the object" in each for each in result.warnings)
 
 
 @pytest.mark.parametrize(
@@ -429,7 +429,7 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
 async def test_lowercase_name_warns(env: AdmissionEnv) -> None:
     result = await env.submit_database("a", "analytics")
     assert result.outcome is Outcome.ALLOWED
-    assert any("double quotes" in warning for warning in result.warnings)
+    assert any("double-quoted" in warning for warning in result.warnings)
 
 
 async def test_unknown_data_type_warns(env: AdmissionEnv) -> None:
@@ -662,7 +662,7 @@ async def test_changing_argument_types_is_an_identity_change(
     result = await env.submit("FunctionSQL", "a", "f", new, old=NUMBER_FUNCTION, annotations=annotations)
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.IDENTITY_CHANGED)
     assert message in result.message
-    assert "in a resource of its own" in result.message
+    assert "create a new resource" in result.message
     assert "force-new" not in result.message
 
 

@@ -38,14 +38,14 @@ def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: s
     wait_until(lambda: len(waiting()) == 2, DEADLINE, "two resources to be deleted", tenant.describe)
     remaining = waiting()
     for message in tenant.wait_for_reason("database", remaining, "DeleteBlocked", "DeleteBlocked"):
-        assert "lets no more than 2 of the objects that hold data be dropped in an hour" in message
+        assert "reached its limit of 2 drops per hour for objects that hold data" in message
     # Objects without data do not count toward the limit.
     tenant.delete("warehouse", "wh")
     tenant.wait_deleted("warehouse", "wh")
     tenant.annotate("providerconfig", "default", confirm_deletions_until="soon")
     for each in remaining:
         wait_until(
-            lambda each=each: "'soon' now" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
+            lambda each=each: "'soon' is invalid" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
             SHORT_TIMEOUT_SECONDS,
             "the error to be reported",
             tenant.describe,
@@ -204,7 +204,7 @@ def test_tag_drop_unsets_only_its_own_masking_policies(tenant: Tenant, name: str
     tenant.delete("tag", "t")
     (message,) = tenant.wait_for_reason("tag", "t", "DeleteBlocked")
     assert "THEIRS" in message
-    assert "which others have set" in message
+    assert "attachments that this resource does not manage" in message
     assert "OURS" not in message
     assert not tenant.emulator.statements(f'^(DROP TAG|ALTER TAG .*UNSET).*"{name}"')
     sql(f'ALTER TAG "{name}".PUBLIC.T UNSET MASKING POLICY "{name}".PUBLIC.THEIRS')

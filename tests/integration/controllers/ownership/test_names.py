@@ -49,7 +49,7 @@ def test_object_with_transferred_ownership_is_not_recreated_and_recovers(tenant:
     before = tenant.emulator.sequence
     tenant.emulator.sql(f'GRANT OWNERSHIP ON DATABASE "{name}" TO ROLE ACCOUNTADMIN REVOKE CURRENT GRANTS')
     (message,) = tenant.wait_for_reason("database", "db", "NotVisible")
-    assert "role SHORTSIGHTED doesn't see" in message
+    assert "role SHORTSIGHTED cannot see" in message
     assert not tenant.emulator.statements("^CREATE DATABASE", since=before)
     tenant.emulator.sql(f'GRANT OWNERSHIP ON DATABASE "{name}" TO ROLE SHORTSIGHTED REVOKE CURRENT GRANTS')
     tenant.wait_ready("database", "db")

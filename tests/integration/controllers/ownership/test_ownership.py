@@ -55,7 +55,7 @@ def test_invisible_foreign_object_is_reported_as_existing(tenant: Tenant, name: 
     tenant.emulator.sql(f'CREATE DATABASE "{name}"', role="ACCOUNTADMIN")
     tenant.apply("Database", "db", spec={"name": name, "providerRef": {"name": "shortsighted"}})
     (message,) = tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
-    assert "role SHORTSIGHTED can't see" in message
+    assert "role SHORTSIGHTED cannot see" in message
 
 
 def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> None:

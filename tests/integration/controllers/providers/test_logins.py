@@ -63,7 +63,7 @@ def test_rejected_password_is_not_retried_by_any_controller_until_changed(
     empty_tenant.wait_for_reason("database", "db", "DependencyNotReady", "Synced")
     empty_tenant.wait_for_reason("schema", "schema", "DependencyNotReady", "Synced")
     assert f"Secret {empty_tenant.namespace}/default" in message
-    assert "Nobody tries it again before the Secret or the ProviderConfig changes" in message
+    assert "login is retried after 30 minutes or when the Secret or ProviderConfig changes" in message
     assert failed_logins(emulator, user) == 1
 
     empty_tenant.apply_secret("default", "wrong")

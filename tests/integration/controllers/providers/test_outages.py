@@ -56,7 +56,7 @@ def test_unreachable_account_opens_circuit_until_provider_changes(empty_tenant: 
 
     wait_until(is_open, DEADLINE, "the circuit breaker to open", empty_tenant.describe)
     conditions = empty_tenant.conditions("providerconfig", "default")
-    assert "the latest attempts failed: no log-in to" in conditions["CircuitOpen"]["message"]
+    assert "after repeated failures: cannot connect to" in conditions["CircuitOpen"]["message"]
     assert conditions["Ready"]["reason"] == "PingFailed"
 
     empty_tenant.emulator.clear_faults()

@@ -44,7 +44,7 @@ def test_missing_secret_is_reported_until_created(empty_tenant: Tenant) -> None:
         "providerconfig",
         "default",
         "SecretNotFound",
-        containing=f"Secret {empty_tenant.namespace}/default doesn't exist",
+        containing=f"Secret {empty_tenant.namespace}/default not found",
     )
     empty_tenant.apply_secret("default", PASSWORD)
     empty_tenant.wait_ready("providerconfig", "default")
@@ -55,7 +55,7 @@ def test_missing_key_and_empty_value_are_reported_until_fixed(empty_tenant: Tena
     apply_secret_data(empty_tenant, pass_word=PASSWORD.encode())
     empty_tenant.apply_provider("NORA")  # a dedicated user, because earlier tests can still cause logins
     (message,) = empty_tenant.wait_for_reason("providerconfig", "default", "SecretNotFound", containing="has no key")
-    assert message == f"Secret {empty_tenant.namespace}/default has no key password: it has pass_word"
+    assert message == f"Secret {empty_tenant.namespace}/default has no key password; available keys: pass_word"
     apply_secret_data(empty_tenant, password=b"")
     wait_until(
         lambda: "the value of key password is empty" in ready_message(empty_tenant),

@@ -136,7 +136,7 @@ def test_immutable_field_change_is_refused_without_force_new(claimed: CliCluster
     claimed.add_database("b", "mine", "NEW", transient=True)
     verdict, why = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
     assert verdict == "refused"
-    assert why.startswith("spec.transient can't change from true to false")
+    assert why.startswith("spec.transient cannot be changed from true to false")
     spec_hash = why.split("freehold.dev/force-new: ")[1].split()[0]
     forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
     assert "refused" not in dict(findings(claimed, forced))

@@ -115,7 +115,7 @@ def test_foreign_object_is_refused_unless_adopted(
     account.add_object("W", owner="SYSADMIN")
     (entry,), code = plan(cluster, tmp_path, manifest())
     assert (entry["action"], code) == ("refuse", 1)
-    assert "exists already" in entry["why"]
+    assert "already exists" in entry["why"]
     (entry,), code = plan(cluster, tmp_path, manifest(managementPolicies={"adoptionPolicy": "adopt"}))
     assert (entry["action"], code) == ("adopt", 2)
 
@@ -223,7 +223,7 @@ def test_change_that_locks_freehold_out_is_refused(
     cluster.kube.objects["providerconfigs", "a", "default"]["status"]["user"] = "U"
     assert "would lock itself out" in plan(cluster, tmp_path, disabled)[0][0]["why"]
     entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
-    assert "a ProviderConfig logs in as" in entries[1]["why"]
+    assert "A ProviderConfig logs in as" in entries[1]["why"]
 
 
 @pytest.mark.parametrize(("owner", "noted"), [("OTHER", True), ("R", False)])

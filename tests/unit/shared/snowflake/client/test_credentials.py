@@ -91,7 +91,7 @@ def test_private_key_is_parsed_in_every_common_format(
 @pytest.mark.parametrize(
     ("stored", "passphrase", "mistake"),
     [
-        pytest.param(b"/etc/keys/rsa_key.p8", None, "is no private key", id="a path"),
+        pytest.param(b"/etc/keys/rsa_key.p8", None, "is not a private key", id="a path"),
         pytest.param(base64.b64encode(b"a text of no meaning"), None, "damaged", id="base64 of other data"),
         pytest.param(der(RSA)[:200], None, "damaged", id="cut DER"),
         pytest.param(
@@ -110,7 +110,7 @@ def test_private_key_is_parsed_in_every_common_format(
         ),
         pytest.param(pem(RSA), b"secret", "remove spec.credentials.passphraseKey", id="unnecessary passphrase"),
         pytest.param(pem(RSA)[:200] + b"\n-----END PRIVATE KEY-----\n", None, "damaged", id="cut"),
-        pytest.param(pem(ed25519.Ed25519PrivateKey.generate()), None, "RSA and EC", id="Ed25519"),
+        pytest.param(pem(ed25519.Ed25519PrivateKey.generate()), None, "RSA or EC", id="Ed25519"),
         pytest.param(pem(SHORT), None, "1024 bits", id="short"),
     ],
 )

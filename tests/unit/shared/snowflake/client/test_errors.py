@@ -98,7 +98,7 @@ def test_role_name_in_remedy_is_quoted_once(name: str) -> None:
             None,
             "JWT token is invalid.",
             (
-                "an administrator gets the true cause by "
+                "for the cause, an administrator can run "
                 "SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('5d0c9e1a-0000-4000-8000-0123456789ab')"
             ),
         ),

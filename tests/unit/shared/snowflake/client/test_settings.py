@@ -107,11 +107,15 @@ def test_missing_passphrase_is_reported() -> None:
 @pytest.mark.parametrize(
     ("fields", "secret", "message"),
     [
-        ({"credentials": None}, SECRET, r"spec\.credentials is missing"),
-        ({"user": None}, SECRET, r"spec\.user is missing"),
-        ({"authenticationType": "OAuthClientCredentials"}, SECRET, r"spec\.oauth is missing"),
-        ({}, {"password": b"\xff"}, "key password: the value is no text"),
-        (SECRET_CONSUMERS["proxy"], {"password": b"team"}, "key password: the value isn't USER:PASSWORD"),
+        ({"credentials": None}, SECRET, r"spec\.credentials is required"),
+        ({"user": None}, SECRET, r"spec\.user is required"),
+        ({"authenticationType": "OAuthClientCredentials"}, SECRET, r"spec\.oauth is required"),
+        ({}, {"password": b"\xff"}, "key password: the value is not valid UTF-8"),
+        (
+            SECRET_CONSUMERS["proxy"],
+            {"password": b"team"},
+            "key password: proxy credentials must have the format USER:PASSWORD",
+        ),
         ({"sessionParameters": {"Query_Tag": "x", "LOCK_TIMEOUT": "1"}}, SECRET, "relies on Query_Tag: remove"),
         ({"sessionParameters": {"ROWS_PER_RESULTSET": "1"}}, SECRET, "relies on ROWS_PER_RESULTSET"),
         (

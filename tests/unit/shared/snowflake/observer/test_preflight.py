@@ -87,7 +87,7 @@ async def test_parent_proved_absent_is_reported(existing: tuple[tuple[str, ...],
     blocked = await run_check(PreflightAccount(*existing, sees_everything=True))
     assert blocked is not None
     assert blocked.reason == "DependencyNotReady"
-    assert blocked.message.startswith(f"{absent} isn't there")
+    assert f": {absent} not found." in blocked.message
     assert f"spec.{field}Name" in blocked.message
     assert f"{field}Ref" in blocked.message
 

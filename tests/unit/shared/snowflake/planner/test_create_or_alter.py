@@ -251,14 +251,14 @@ VIEW_CASES = [
         {"statement": "SELECT 1 AS A"},
         {"is_secure": "true", "change_tracking": "ON", "comment": "theirs"},
         [{"name": "ID", "type": "DATE", "comment": "theirs"}],
-        "if the manifest said secure, columns, changeTracking, comment, too",
+        "also set secure, columns, changeTracking, comment in the spec",
     ),
     (
         "hidden columns may have comments",
         {"statement": "SELECT 1 AS A"},
         {},
         None,
-        "if the manifest said columns, too",
+        "also set columns in the spec",
     ),
 ]
 

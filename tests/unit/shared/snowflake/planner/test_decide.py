@@ -310,7 +310,7 @@ def test_unforceable_blocker_applies_despite_force_destroy() -> None:
     assert drop_blocker(owner, [(unforceable, ())], complete=False) is None
     blocked = drop_blocker(owner, [(unforceable, ("DB",))], complete=False)
     assert blocked is not None
-    assert "holds DB: give it away" in blocked.message
+    assert "contains DB: give it away" in blocked.message
     assert "force-destroy" not in blocked.message
 
 
@@ -353,7 +353,7 @@ def test_broken_object_is_recreated_only_with_force_new(
     if isinstance(expected, Reason):
         assert isinstance(decision, Blocked)
         assert decision.reason is expected
-        assert "can't be used: theirs. To replace it, " in decision.message
+        assert "is unusable: theirs. To replace it, " in decision.message
     else:
         assert isinstance(decision, expected)
 
@@ -463,7 +463,7 @@ def test_destructive_change_is_sent_only_when_confirmed_by_spec_change(
     assert comparable(decision, expected) == expected
     assert (
         not isinstance(decision, Blocked)
-        or "write it so. Nothing is sent that would lose data. Change the manifest back, or set" in decision.message
+        or "write it so. The change was not applied because it would lose data. Revert it, or set" in decision.message
     )
 
 
@@ -624,8 +624,8 @@ def test_shared_database_is_not_ready_without_its_share(origin: str, message: st
 @pytest.mark.parametrize(
     ("grantors", "manages_grants", "message"),
     [
-        ("LEAD, R", True, "every grantor has granted, who is LEAD, R"),
-        ("LEAD", True, "every grantor has granted, who is LEAD"),
+        ("LEAD, R", True, "also removes the grants made by LEAD, R"),
+        ("LEAD", True, "also removes the grants made by LEAD"),
         ("R", True, ""),
         ("LEAD, R", False, ""),
         (None, True, ""),
@@ -701,7 +701,7 @@ def test_non_role_owner_differs_from_role_named_none() -> None:
 def test_object_owner_is_kept_when_resource_is_deleted() -> None:
     decision = decide_deletion(ownership(OBJECT, ownership_proof("NEW")), None)
     assert isinstance(decision, Release)
-    assert "can only be given to somebody else" in decision.message
+    assert "ownership can only be transferred" in decision.message
 
 
 @pytest.mark.parametrize(("owner", "expected"), [("NEW", Drop), ("OTHER", Release)])

@@ -81,7 +81,7 @@ def test_role_can_create_every_kind_only_with_its_privilege(kind: Kind) -> None:
 def test_absence_privilege_is_granted_and_its_cost_is_explained(absence: AbsenceProof, privilege: str) -> None:
     script = list(render_script(required_grants(KINDS.values(), ROLE, absence), ROLE, absence))
     assert any(line.startswith(f'GRANT {privilege} ON ACCOUNT TO ROLE "FREEHOLD"') for line in script)
-    assert any("It costs that" in line for line in script)
+    assert any("Trade-off:" in line for line in script)
 
 
 def test_absence_none_grants_no_visibility_privilege() -> None:
@@ -120,7 +120,7 @@ def test_command_prints_script() -> None:
     assert lines == [
         'CREATE ROLE IF NOT EXISTS "FREEHOLD";',
         'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "FREEHOLD"; -- Warehouse',
-        'GRANT RESOLVE ALL ON ACCOUNT TO ROLE "FREEHOLD"; -- proof that something is gone',
+        'GRANT RESOLVE ALL ON ACCOUNT TO ROLE "FREEHOLD"; -- to confirm that an object no longer exists',
         'GRANT USAGE ON DATABASE "SALES" TO ROLE "FREEHOLD";',
         'GRANT USAGE ON SCHEMA "SALES"."RAW" TO ROLE "FREEHOLD";',
         'GRANT ROLE "FREEHOLD" TO ROLE SYSADMIN;',

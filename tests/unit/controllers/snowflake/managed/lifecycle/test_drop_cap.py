@@ -53,15 +53,17 @@ def test_message_explains_cap_and_invalid_confirmation() -> None:
     blocked = check_drop_limit(config(3, 1, 2, 3, until="tomorrow"), NOW)
     assert blocked is not None
     assert blocked.retryable
-    assert "ProviderConfig n/default lets no more than 3 of the objects that hold data" in blocked.message
+    assert (
+        "ProviderConfig n/default reached its limit of 3 drops per hour for objects that hold data" in blocked.message
+    )
     assert CONFIRM in blocked.message
-    assert "to a time to come, as 2006-01-02T15:04:05Z (it is 'tomorrow' now)" in blocked.message
+    assert "future time in the format 2006-01-02T15:04:05Z (the current value 'tomorrow' is invalid)" in blocked.message
 
 
 def test_zero_cap_message_does_not_suggest_waiting() -> None:
     blocked = check_drop_limit(config(0), NOW)
     assert blocked is not None
-    assert "by itself" not in blocked.message
+    assert "automatically" not in blocked.message
     assert CONFIRM in blocked.message
 
 

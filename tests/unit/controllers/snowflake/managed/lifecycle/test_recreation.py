@@ -208,4 +208,4 @@ async def test_used_force_new_does_not_recreate_adopted_replacement(env: Reconci
     assert env.claims[0]["ownership"]["origin"] == "adopted"
     assert env.results("DROP") == ["ok"]
     assert env.reason == "ImmutableField"
-    assert "has had its effect" in env.message
+    assert "was already applied" in env.message

@@ -126,7 +126,7 @@ async def test_drop_waits_for_in_flight_create_or_alter(restarted: bool) -> None
     env.delete()
     if restarted:
         reconciler = env.new_reconciler()
-    with pytest.raises(RetryableError, match="a CREATE OR ALTER of"):
+    with pytest.raises(RetryableError, match="an earlier CREATE OR ALTER of"):
         await reconciler(env.key)
     assert not env.results("DROP")
     env.monotonic += IN_FLIGHT_SECONDS

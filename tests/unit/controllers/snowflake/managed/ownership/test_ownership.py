@@ -141,7 +141,7 @@ async def test_holder_waits_for_transfer_target() -> None:
     env.annotate(transfer_to="m/y")
     env.delete()
     reconciler = env.new_reconciler()
-    with pytest.raises(RetryableError, match="isn't there"):
+    with pytest.raises(RetryableError, match="does not exist"):
         await reconciler(env.key)
     target = env.add_second_resource()
     await reconciler(env.key)
@@ -158,7 +158,7 @@ async def test_claim_is_not_transferred_to_resource_that_does_not_manage_object(
     env.annotate(transfer_to="m/y")
     env.add_second_resource(**spec)
     env.delete()
-    with pytest.raises(RetryableError, match="doesn't stand for"):
+    with pytest.raises(RetryableError, match="does not manage the same object"):
         await env.new_reconciler()(env.key)
     assert [claim["holder"]["name"] for claim in env.claims] == ["x"]
 

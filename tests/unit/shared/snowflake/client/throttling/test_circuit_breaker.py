@@ -146,7 +146,7 @@ def test_login_error_shared_by_waiters_counts_as_one_failure(harness: BreakerHar
 def test_open_breaker_rejects_statements_with_cause_and_retry_time(harness: BreakerHarness) -> None:
     harness.fail()
     harness.clock.now += 20
-    with pytest.raises(CircuitOpen, match=r"attempts failed: cannot reach h:443\. Freehold tries again by") as caught:
+    with pytest.raises(CircuitOpen, match=r"repeated failures: cannot reach h:443\. Freehold retries after") as caught:
         harness.run_statement()
     assert caught.value.retry_in == INITIAL_OPEN_SECONDS - 20
     assert harness.transitions == 1

@@ -154,7 +154,7 @@ async def test_lock_wait_times_out_with_transient_error(account: Account, monkey
     hanging = asyncio.create_task(account.login(account.new_guard()))
     await asyncio.sleep(0)
 
-    with pytest.raises(LoginNotAttempted, match="as the same user") as failure:
+    with pytest.raises(LoginNotAttempted, match="of the same user") as failure:
         await account.login(account.new_guard())
 
     assert failure.value.error_class is ErrorClass.TRANSIENT

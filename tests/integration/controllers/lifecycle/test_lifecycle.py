@@ -73,7 +73,7 @@ def test_drop_with_lost_response_is_awaited_and_not_repeated(tenant: Tenant, nam
     tenant.delete("warehouse", "wh")
 
     def is_waiting() -> bool:
-        return "a DROP of" in tenant.conditions("warehouse", "wh").get("Ready", {}).get("message", "")
+        return "an earlier DROP of" in tenant.conditions("warehouse", "wh").get("Ready", {}).get("message", "")
 
     wait_until(is_waiting, DEADLINE, "the controller to wait for the DROP", tenant.describe)
     assert [each.outcome for each in tenant.emulator.statements(f'DROP WAREHOUSE "{name}"')] == ["ok"]

@@ -210,7 +210,7 @@ def test_drops_beyond_the_cap_are_marked_as_waiting(
     entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
     assert [each["action"] for each in entries] == ["create", "drop", "drop"]
     assert not entries[1]["notes"]
-    assert "it waits: ProviderConfig a/default lets no more than 1" in entries[2]["notes"][0]
+    assert "it waits: ProviderConfig a/default reached its limit of 1 drop" in entries[2]["notes"][0]
 
 
 def test_change_that_locks_freehold_out_is_refused(

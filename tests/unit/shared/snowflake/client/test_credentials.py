@@ -92,8 +92,8 @@ def test_private_key_is_parsed_in_every_common_format(
     ("stored", "passphrase", "mistake"),
     [
         pytest.param(b"/etc/keys/rsa_key.p8", None, "is not a private key", id="a path"),
-        pytest.param(base64.b64encode(b"a text of no meaning"), None, "damaged", id="base64 of other data"),
-        pytest.param(der(RSA)[:200], None, "damaged", id="cut DER"),
+        pytest.param(base64.b64encode(b"a text of no meaning"), None, "corrupt", id="base64 of other data"),
+        pytest.param(der(RSA)[:200], None, "corrupt", id="cut DER"),
         pytest.param(
             der(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong passphrase for DER"
         ),
@@ -109,7 +109,7 @@ def test_private_key_is_parsed_in_every_common_format(
             pem(RSA, BestAvailableEncryption(b"secret")), b"other", "passphrase is wrong", id="wrong passphrase"
         ),
         pytest.param(pem(RSA), b"secret", "remove spec.credentials.passphraseKey", id="unnecessary passphrase"),
-        pytest.param(pem(RSA)[:200] + b"\n-----END PRIVATE KEY-----\n", None, "damaged", id="cut"),
+        pytest.param(pem(RSA)[:200] + b"\n-----END PRIVATE KEY-----\n", None, "corrupt", id="cut"),
         pytest.param(pem(ed25519.Ed25519PrivateKey.generate()), None, "RSA or EC", id="Ed25519"),
         pytest.param(pem(SHORT), None, "1024 bits", id="short"),
     ],

@@ -85,9 +85,9 @@ SECRET_CONSUMERS = {
 @pytest.mark.parametrize(
     ("secret", "message"),
     [
-        (None, "Secret team/snowflake doesn't exist: create it with the key password"),
-        ({"pass": b"x"}, "has no key password: it has pass"),
-        ({}, "has no key password: it has none"),
+        (None, "Secret team/snowflake not found; create it with the key password"),
+        ({"pass": b"x"}, "has no key password; available keys: pass"),
+        ({}, "has no key password; available keys: none"),
         ({"password": b""}, "value of key password is empty"),
         ({"password": b"\n"}, "value of key password is empty"),
     ],
@@ -116,12 +116,12 @@ def test_missing_passphrase_is_reported() -> None:
             {"password": b"team"},
             "key password: proxy credentials must have the format USER:PASSWORD",
         ),
-        ({"sessionParameters": {"Query_Tag": "x", "LOCK_TIMEOUT": "1"}}, SECRET, "relies on Query_Tag: remove"),
-        ({"sessionParameters": {"ROWS_PER_RESULTSET": "1"}}, SECRET, "relies on ROWS_PER_RESULTSET"),
+        ({"sessionParameters": {"Query_Tag": "x", "LOCK_TIMEOUT": "1"}}, SECRET, "must not set Query_Tag, which"),
+        ({"sessionParameters": {"ROWS_PER_RESULTSET": "1"}}, SECRET, "must not set ROWS_PER_RESULTSET"),
         (
             {"authenticationType": "WorkloadIdentity", "workloadIdentity": {"provider": "AWS"}},
             None,
-            r"spec\.workloadIdentity\.provider AWS isn't supported",
+            r"spec\.workloadIdentity\.provider: AWS is not supported",
         ),
     ],
 )

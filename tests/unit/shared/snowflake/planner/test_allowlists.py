@@ -392,7 +392,7 @@ def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, is_denie
     [
         ({"role": "LOADER", "allowedNamespaces": ["*"]}, ()),
         ({"allowedRoles": ["*"], "allowedNamespaces": ["a"]}, ()),
-        ({"role": "ACCOUNTADMIN"}, ('spec.role "ACCOUNTADMIN" is privileged',)),
+        ({"role": "ACCOUNTADMIN"}, ('spec.role: "ACCOUNTADMIN" is privileged',)),
         ({"role": "R", "allowedRoles": ["*"], "allowedNamespaces": ["*"]}, ("every namespace can use every role",)),
     ],
 )

@@ -593,7 +593,7 @@ def test_in_flight_drop_delays_deletion_under_any_policy(spec: dict[str, Any], s
     decision = decide_deletion(reconcile_input("Database", spec, CREATED, in_flight="DROP"), state)
     assert isinstance(decision, Blocked)
     assert decision.reason is Reason.DELETING
-    assert "a DROP of" in decision.message
+    assert "an earlier DROP of" in decision.message
 
 
 def test_deletion_does_not_wait_for_completed_create() -> None:
@@ -710,7 +710,7 @@ def test_future_ownership_grant_is_revoked_only_if_owned(owner: str, expected: t
 
 
 @pytest.mark.parametrize(
-    ("columns", "message"), [({"owner": "S"}, "is there, owned by role S, and"), ({}, "is there, and")]
+    ("columns", "message"), [({"owner": "S"}, "exists, owned by role S, but"), ({}, "exists, but")]
 )
 def test_unreadable_object_message_includes_owner_if_known(columns: dict[str, str], message: str) -> None:
     row = {key: value for key, value in UNREADABLE.row.items() if key != "owner"} | columns

@@ -103,7 +103,7 @@ def test_kind_that_only_system_role_can_create_gets_no_grant() -> None:
 def test_each_grant_has_comment_with_its_purpose() -> None:
     script = {each.statement.text: each.purpose for each in required_grants(KINDS.values(), ROLE, AbsenceProof.NONE)}
     assert script['GRANT MANAGE SHARE TARGET ON ACCOUNT TO ROLE "FREEHOLD"'] == "accounts of Share"
-    assert script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "to see it: Share; SharedDatabase"
+    assert script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "to observe Share; SharedDatabase"
 
 
 def test_names_are_quoted_against_injection() -> None:

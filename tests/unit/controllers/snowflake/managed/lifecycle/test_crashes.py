@@ -237,7 +237,7 @@ async def test_drop_is_not_resent_while_earlier_drop_may_be_in_flight() -> None:
     env = await deleted_with_lost_response()
     reconciler = env.new_reconciler()
     for _ in range(2):
-        with pytest.raises(RetryableError, match="a DROP of"):
+        with pytest.raises(RetryableError, match="an earlier DROP of"):
             await reconciler(env.key)
     env.monotonic += IN_FLIGHT_SECONDS
     await reconciler(env.key)
@@ -249,7 +249,7 @@ async def test_claim_is_not_released_while_drop_may_be_in_flight() -> None:
     env = await deleted_with_lost_response()
     env.snowflake.rows.clear()
     reconciler = env.new_reconciler()
-    with pytest.raises(RetryableError, match="a DROP of"):
+    with pytest.raises(RetryableError, match="an earlier DROP of"):
         await reconciler(env.key)
     assert env.claims
     env.monotonic += IN_FLIGHT_SECONDS

@@ -134,7 +134,7 @@ async def test_blocked_drop_is_not_planned(deleting: bool) -> None:
     assert await reconcile_read_only(env) == []
     assert "plan" not in env.status
     assert env.reason == "DeleteBlocked"
-    assert 'holds "S"' in env.message
+    assert 'contains "S"' in env.message
 
 
 async def test_abandoned_resource_is_neither_finalized_nor_dropped() -> None:
@@ -167,7 +167,7 @@ async def test_expired_drop_intent_is_not_reported() -> None:
     env.monotonic = -IN_FLIGHT_SECONDS
     env.read_only = True
     reconciler = env.new_reconciler()
-    with pytest.raises(RetryableError, match="a DROP of"):
+    with pytest.raises(RetryableError, match="an earlier DROP of"):
         await reconciler(env.key)
     env.monotonic = 0.0
     await reconciler(env.key)

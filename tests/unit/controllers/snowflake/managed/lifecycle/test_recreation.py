@@ -81,10 +81,10 @@ async def test_create_waits_for_drop_with_lost_response(env: ReconcilerEnv) -> N
     with suppress(RetryableError):
         await reconciler(env.key)
     # The DROP takes effect while the reconciler waits.
-    with pytest.raises(RetryableError, match="a DROP of"):
+    with pytest.raises(RetryableError, match="an earlier DROP of"):
         await reconciler(env.key)
     del env.snowflake.rows["W"]
-    with pytest.raises(RetryableError, match="a DROP of"):
+    with pytest.raises(RetryableError, match="an earlier DROP of"):
         await reconciler(env.key)
     assert env.results("CREATE") == ["ok"]
     await env.settle()

@@ -105,8 +105,8 @@ async def test_prior_use_error_counts_as_password_set() -> None:
 @pytest.mark.parametrize(
     ("secrets", "message"),
     [
-        ({}, "Secret n/s doesn't exist: create it with the key k"),
-        ({"s": ("uid", {"other": "x"})}, "Secret n/s has no key k: it has other"),
+        ({}, "Secret n/s not found; create it with the key k"),
+        ({"s": ("uid", {"other": "x"})}, "Secret n/s has no key k; available keys: other"),
         ({"s": ("uid", {"k": " "})}, "Secret n/s: the value of key k is empty"),
     ],
     ids=["no Secret", "no key", "no value"],

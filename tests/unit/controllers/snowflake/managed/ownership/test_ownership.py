@@ -200,7 +200,7 @@ async def test_transfer_waits_for_in_flight_drop() -> None:
     env.annotate(transfer_to="m/y")
     env.add_second_resource()
     reconciler = env.new_reconciler()
-    with pytest.raises(RetryableError, match="a DROP of"):
+    with pytest.raises(RetryableError, match="an earlier DROP of"):
         await reconciler(env.key)
     env.monotonic += IN_FLIGHT_SECONDS
     await reconciler(env.key)

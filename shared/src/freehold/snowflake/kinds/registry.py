@@ -27,7 +27,7 @@ def check_prerequisites(by_name: Mapping[str, Kind]) -> None:
     """Raise InvalidKind if a prerequisite names an unknown kind, which a declaration cannot check on its own."""
     for kind in by_name.values():
         if kind.prerequisite and kind.prerequisite.kind not in by_name:
-            problem = f"there is no kind {kind.prerequisite.kind!r}. Use one of: {', '.join(by_name)}"
+            problem = f"unknown kind {kind.prerequisite.kind!r}. Use one of: {', '.join(by_name)}"
             raise InvalidKind(f"kind {kind.name}: prerequisite.kind: {problem}.")
 
 
@@ -51,7 +51,7 @@ def unsupported_reason(field: SpecField) -> str | None:
     if field.property.unsupported:
         return field.property.unsupported
     if (target := field.property.reference) and target.kind not in KINDS:
-        return f"this release has no kind {target.kind}; use {resolved_field_name(field)} with a name"
+        return f"kind {target.kind} is not available in this release; use {resolved_field_name(field)} instead"
     return None
 
 

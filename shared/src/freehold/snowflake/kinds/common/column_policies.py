@@ -156,7 +156,7 @@ def masking_errors(columns: Iterable[_PolicyFields]) -> Iterator[str]:
     for index, column in enumerate(columns):
         using = column.masking_policy.using if column.masking_policy else None
         if using and using[0] != column.name:
-            yield f"spec.columns[{index}].maskingPolicy.using: the first column is the masked one, {column.name}"
+            yield f"spec.columns[{index}].maskingPolicy.using: must start with the masked column {column.name}"
 
 
 AnyPolicyUse = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse

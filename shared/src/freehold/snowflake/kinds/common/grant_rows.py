@@ -23,7 +23,7 @@ def show_grants_on(securable: BindingPart) -> Sql:
 
 
 def matches_securable(securable: BindingPart, row: Row) -> bool:
-    """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
+    """Return whether a `show_grants_on` row applies to the securable. SHOW FUTURE GRANTS lists all object types."""
     _, future, rest = str(securable[0]).rpartition("FUTURE ")
     return not future or matches_future_type(type_for_plural(rest.partition(" IN ")[0]).keyword, row)
 

@@ -96,7 +96,7 @@ def parse_staged_file(text: str) -> StagePath:
     """
     parsed = parse_stage_path(text)
     if parsed is None or not parsed[1]:
-        raise InvalidName(f"not a file on a stage, @<database>.<schema>.<stage>/<path>: {text!r}")
+        raise InvalidName(f"invalid staged file {text!r}; use @<database>.<schema>.<stage>/<path>")
     return parsed
 
 
@@ -280,7 +280,7 @@ def secret_warnings(spec: HasSecrets) -> tuple[str, ...]:
     """Warn if secrets are set without an external access integration."""
     if not spec.secrets or spec.external_access_integrations:
         return ()
-    return ("spec.secrets: Snowflake takes a secret only where one of externalAccessIntegrations lets it through",)
+    return ("spec.secrets: each secret must be allowed by an integration; set externalAccessIntegrations",)
 
 
 def secret_errors(uses: Sequence[SecretUse]) -> Iterator[str]:
@@ -288,4 +288,4 @@ def secret_errors(uses: Sequence[SecretUse]) -> Iterator[str]:
     names = [each.variable_name for each in uses]
     for index, name in enumerate(names):
         if name in names[:index]:
-            yield f"spec.secrets[{index}].variableName: {name} is another secret's name, too"
+            yield f"spec.secrets[{index}].variableName: duplicate variable name {name}"

@@ -5,15 +5,15 @@ from __future__ import annotations
 from functools import partial
 from typing import Annotated, Literal
 
-from freehold.api.common import Name, Reference
-from freehold.api.resource import Rule, at_most_one
+from freehold.api.common import Name
+from freehold.api.resource import Rule
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Choice, Collation, Identifier, IdentifierLiteral
-from freehold.snowflake.model.fields import parameter, ref
+from freehold.snowflake.model.fields import parameter
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import datatypes
@@ -32,8 +32,6 @@ class ContainerSpec(SnowflakeSpec):
         "EXTERNAL_VOLUME", codec=Identifier()
     )
     """Default external volume for Iceberg tables."""
-    external_volume_ref: Reference | None = ref("ExternalVolume", resolves_to="external_volume")
-    """Reference to an ExternalVolume resource. Alternative to externalVolume."""
     catalog: Annotated[Name, Names("INTEGRATION", "use")] | None = parameter("CATALOG", codec=Identifier())
     """Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
@@ -89,18 +87,16 @@ class ContainerSpec(SnowflakeSpec):
 TRANSIENT_RETENTION = Rule(
     "!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || "
     "self.dataRetentionTimeInDays <= 1",
-    "a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1",
+    "dataRetentionTimeInDays must be 0 or 1 for a transient object",
     "dataRetentionTimeInDays",
 )
-
-CONTAINER_RULES: tuple[Rule, ...] = (at_most_one("externalVolume", "externalVolumeRef"), TRANSIENT_RETENTION)
 
 
 def telemetry_warnings(spec: ContainerSpec) -> tuple[str, ...]:
     """Warn that logLevel and traceLevel have no effect without an event table."""
     if spec.log_level in (None, "OFF") and spec.trace_level in (None, "OFF"):
         return ()
-    return ("logLevel and traceLevel take effect only in an account or database with an event table",)
+    return ("logLevel and traceLevel have no effect unless the account or database has an event table",)
 
 
 _CONTAINED_TYPES = (

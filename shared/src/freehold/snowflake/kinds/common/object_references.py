@@ -38,7 +38,7 @@ RULES = (
     at_most_one("objectName", "objectRef"),
     Rule(
         "has(self.objectType) == (has(self.objectName) || has(self.objectRef))",
-        "objectType goes with objectName or objectRef",
+        "objectType must be set together with objectName or objectRef",
         "objectName",
     ),
 )
@@ -74,7 +74,8 @@ def resolve(
 def reference_errors(reference: ReferenceWithKind | None, object_type: str | None, path: str = "") -> Iterator[str]:
     """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
     if reference and object_type and object_type != TYPES[reference.kind]:
-        yield f"spec.{path}objectRef: kind {reference.kind} is no {object_type}: set objectType to {TYPES[reference.kind]}"
+        expected = TYPES[reference.kind]
+        yield f"spec.{path}objectRef: kind {reference.kind} requires objectType {expected}, not {object_type}"
 
 
 def parse_object_name(object_type: str, text: str) -> BindingPart:
@@ -87,7 +88,7 @@ def parse_object_name(object_type: str, text: str) -> BindingPart:
         return bindings.object_part(object_type, *split_in_schema(text))
     routine = _ROUTINE_SIGNATURE.fullmatch(text)
     if routine is None:
-        raise InvalidName(f"a {object_type.lower()} is named with its argument types, as in DB.S.F(NUMBER): {text!r}")
+        raise InvalidName(f"{object_type.lower()} name {text!r} must include argument types, as in DB.S.F(NUMBER)")
     try:
         arguments = tuple(map(_normalize_argument, split_arguments(routine[2].strip())))
     except datatypes.InvalidDataType as error:

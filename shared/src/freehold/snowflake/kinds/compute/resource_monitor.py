@@ -15,6 +15,7 @@ from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.base.text import pluralize
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Number
 from freehold.snowflake.model.fields import object_name, prop, ref
@@ -136,7 +137,7 @@ class _UsersCodec(Codec):
 
 def _check_no_comma(name: str) -> None:
     if "," in name:
-        raise ValueError(f"{name!r} has a comma, by which Snowflake separates the users that it lists: rename the user")
+        raise ValueError(f"user name {name!r} contains a comma, which Snowflake uses as a separator; rename the user")
 
 
 class ResourceMonitorSpec(SnowflakeSpec):
@@ -208,7 +209,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
 def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
     if spec.triggers or spec.credit_quota is None:
         return ()
-    return ("spec.triggers: without them nothing happens when creditQuota is used up",)
+    return ("spec.creditQuota has no effect without triggers; add spec.triggers",)
 
 
 RESOURCE_MONITOR = ObjectKind(
@@ -231,7 +232,7 @@ RESOURCE_MONITOR = ObjectKind(
     rules=(
         Rule(
             "has(self.frequency) == has(self.startTimestamp)",
-            "set frequency and startTimestamp together, or neither",
+            "frequency and startTimestamp must be set together",
         ),
         Rule(
             f"!has(self.startTimestamp) || !has(self.endTimestamp) || self.startTimestamp == '{IMMEDIATELY}' || "
@@ -240,18 +241,18 @@ RESOURCE_MONITOR = ObjectKind(
             "endTimestamp",
         ),
         at_most_one("notifyUsers", "notifyUserRefs"),
-        only_when(("triggers",), "has(self.creditQuota)", "triggers are percentages of creditQuota: set it, too"),
+        only_when(("triggers",), "has(self.creditQuota)", "triggers requires creditQuota"),
         *(
             Rule(
                 f"!has(self.triggers) || self.triggers.filter(each, each.action == '{action}').size() <= {most}",
-                f"triggers holds {action} at most {'once' if most == 1 else f'{most} times'}",
+                f"triggers must have at most {pluralize(most, f'{action} trigger')}",
                 "triggers",
             )
             for action, most in (("NOTIFY", 5), ("SUSPEND", 1), ("SUSPEND_IMMEDIATE", 1))
         ),
         Rule(
             "!has(self.triggers) || self.triggers.all(each, self.triggers.exists_one(other, other == each))",
-            "triggers names one threshold for an action twice",
+            "triggers must not contain duplicates",
             "triggers",
         ),
     ),

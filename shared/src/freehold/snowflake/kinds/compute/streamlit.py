@@ -15,14 +15,12 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
-from freehold.snowflake.model.fields import comment, custom, prop, ref, unsupported
+from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_column
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
-
-_DETAIL = DESCRIBE_QUERY
 
 
 def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
@@ -56,7 +54,7 @@ def _parse_directory(text: str) -> handlers.StagePath:
     """
     parsed = handlers.parse_stage_path(_with_at_sign(text))
     if parsed is None or len(parsed[0]) != Scope.SCHEMA.value:
-        raise InvalidName(f"not a directory on a named stage, @<database>.<schema>.<stage>/<path>: {text!r}")
+        raise InvalidName(f"invalid stage directory {text!r}; use @<database>.<schema>.<stage>/<path>")
     stage, path = parsed
     return stage, path.strip("/")
 
@@ -106,12 +104,12 @@ def _add_live_version(target: Target, _desired: str | None, _observed: object) -
 
 def _check_uppercase(warehouse: str) -> None:
     if warehouse != warehouse.upper():
-        raise ValueError(f"an app can't use a warehouse whose name has lower-case letters: {warehouse!r}")
+        raise ValueError(f"a Streamlit app requires an uppercase warehouse name, not {warehouse!r}")
 
 
 _WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
 
-_described_prop = partial(prop, details=(_DETAIL,))
+_described_prop = partial(prop, details=(DESCRIBE_QUERY,))
 """Declare a property that only DESCRIBE returns."""
 
 
@@ -127,7 +125,7 @@ class StreamlitSpec(InSchemaSpec):
         source="describe.live_version_location_uri",
         codec=_SourceDirectoryCodec(),
         clause=lambda value: sql.sql("FROM {directory}", directory=_SourceDirectoryCodec().render(value)),
-        details=(_DETAIL,),
+        details=(DESCRIBE_QUERY,),
         reset=KEEP,
         # A missing live version is the only difference that ALTER can correct.
         recreate_when=lambda old, _new: old is not False,
@@ -182,8 +180,6 @@ class StreamlitSpec(InSchemaSpec):
         "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
     )
     """Compute pool that runs the app's container."""
-    compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
-    """Reference to a ComputePool resource. Alternative to computePool."""
     external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = _described_prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
         observe=_describe_column("external_access_integrations", empty=""),
@@ -191,10 +187,6 @@ class StreamlitSpec(InSchemaSpec):
         max_length=100,
     )
     """External access integrations that allow the app to reach hosts outside Snowflake."""
-    external_access_integration_refs: list[Reference] | None = unsupported(
-        "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
-    )
-    """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
     secrets: list[handlers.SecretUse] | None = _described_prop(
         "SECRETS",
         observe=_describe_column("external_access_secrets", empty=""),
@@ -225,9 +217,9 @@ _IS_CONTAINER_RUNTIME = "has(self.runtimeName) && self.runtimeName.contains('CON
 def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
     warnings = list(handlers.secret_warnings(spec))
     if not (spec.from_ or spec.stage_ref or spec.root_location):
-        warnings.append("the app is Snowflake's example, which has no live version: set from, or rootLocation")
+        warnings.append("the app will be Snowflake's example, without a live version; set from or rootLocation")
     if not (spec.warehouse_name or spec.warehouse_ref):
-        warnings.append("the app can't run without a warehouse: set warehouseName, or warehouseRef")
+        warnings.append("the app cannot run without a warehouse; set warehouseName or warehouseRef")
     return tuple(warnings)
 
 
@@ -238,7 +230,7 @@ STREAMLIT = ObjectKind(
     # Edits made in Snowsight are stored only in the app.
     holds_data=True,
     short_names=("slt",),
-    queries=(Query(_DETAIL, Target.describe),),
+    queries=(Query(DESCRIBE_QUERY, Target.describe),),
     status=StatusOptions(outputs={"urlId": lambda observation: observation.row.get("url_id")}),
     alter=AlterOptions(
         separator=" ",
@@ -249,21 +241,17 @@ STREAMLIT = ObjectKind(
         *IN_SCHEMA_RULES,
         at_most_one("from", "stageRef", "rootLocation"),
         at_most_one("warehouseName", "warehouseRef"),
-        at_most_one("computePool", "computePoolRef"),
-        only_when(("rootLocation",), "has(self.mainFile)", "rootLocation needs mainFile"),
-        only_when(
-            ("computePool", "computePoolRef"),
-            _IS_CONTAINER_RUNTIME,
-            "a compute pool needs a runtimeName that is a container's",
-        ),
+        only_when(("rootLocation",), "has(self.mainFile)", "rootLocation requires mainFile"),
+        only_when(("computePool",), _IS_CONTAINER_RUNTIME, "computePool requires a container runtime in runtimeName"),
         only_when(
             ("rootLocation",),
             "!has(self.runtimeName) && !has(self.secrets)",
-            "an app with rootLocation has neither runtimeName nor secrets: use from",
+            "rootLocation cannot be combined with runtimeName or secrets; use from instead",
         ),
         Rule(
-            f"!has(self.mainFile) || !self.mainFile.contains('/') || has(self.rootLocation) || ({_IS_CONTAINER_RUNTIME})",
-            "mainFile is a name without a path, but in a container or with rootLocation",
+            "!has(self.mainFile) || !self.mainFile.contains('/') || "
+            f"has(self.rootLocation) || ({_IS_CONTAINER_RUNTIME})",
+            "mainFile can include a directory only with a container runtime or rootLocation",
             "mainFile",
         ),
     ),

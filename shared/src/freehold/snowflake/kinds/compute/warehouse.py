@@ -20,7 +20,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, Number
-from freehold.snowflake.model.fields import TagValues, comment, custom, object_name, parameter, prop, ref, tags
+from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
@@ -93,7 +93,7 @@ def _type_is(*types: str) -> str:
 
 
 def _forbidden_for_type(type_: str, *fields: str) -> Rule:
-    return only_when(fields, f"!({_type_is(type_)})", f"warehouseType {type_} takes none of {', '.join(fields)}")
+    return only_when(fields, f"!({_type_is(type_)})", f"warehouseType {type_} does not support {', '.join(fields)}")
 
 
 def _interactive_rule(field: str, condition: str, message: str) -> Rule:
@@ -106,7 +106,7 @@ def _size_rules() -> Iterator[Rule]:
         yield Rule(
             f"!has(self.maxClusterCount) || self.maxClusterCount <= {limit} || "
             f"{size_unset_or}!(self.warehouseSize in {spellings(size)})",
-            f"a warehouse of size {size} has at most {limit} clusters",
+            f"maxClusterCount must be at most {limit} for warehouseSize {size}",
             "maxClusterCount",
         )
     for constraint, smallest in MIN_SIZE_BY_CONSTRAINT.items():
@@ -115,13 +115,13 @@ def _size_rules() -> Iterator[Rule]:
         yield Rule(
             f"!has(self.resourceConstraint) || self.resourceConstraint != '{constraint}' || "
             f"{size_unset_or}self.warehouseSize in {spellings(*sizes)}",
-            f"resourceConstraint {constraint} is for sizes from {smallest} to {largest}",
+            f"resourceConstraint {constraint} requires a warehouseSize from {smallest} to {largest}",
             "warehouseSize",
         )
     yield Rule(
         f"{size_unset_or}!(self.warehouseSize in {spellings(*_LARGEST_SIZES)}) || "
         f"!(has(self.generation) && self.generation == '2') && !({_type_is(INTERACTIVE)})",
-        f"{' and '.join(_LARGEST_SIZES)} go neither with generation 2 nor with warehouseType {INTERACTIVE}",
+        f"sizes {' and '.join(_LARGEST_SIZES)} do not support generation 2 or warehouseType {INTERACTIVE}",
         "warehouseSize",
     )
 
@@ -130,7 +130,7 @@ RULES = (
     not_greater_than("minClusterCount", "maxClusterCount"),
     Rule(
         "!has(self.minClusterCount) || self.minClusterCount == 1 || has(self.maxClusterCount)",
-        "minClusterCount above 1 needs maxClusterCount, which is 1 by itself",
+        "minClusterCount above 1 requires maxClusterCount, which defaults to 1",
         "minClusterCount",
     ),
     at_most_one("generation", "resourceConstraint"),
@@ -139,18 +139,18 @@ RULES = (
     only_when(
         ("generation",),
         f"!has(self.warehouseType) || {_type_is('STANDARD')}",
-        "generation needs warehouseType STANDARD",
+        "generation requires warehouseType STANDARD",
     ),
-    only_when(("resourceConstraint",), _type_is(SNOWPARK), f"resourceConstraint needs warehouseType {SNOWPARK}"),
+    only_when(("resourceConstraint",), _type_is(SNOWPARK), f"resourceConstraint requires warehouseType {SNOWPARK}"),
     only_when(
         _ADAPTIVE_ONLY,
         _type_is(ADAPTIVE),
-        "maxQueryPerformanceLevel and queryThroughputMultiplier need warehouseType ADAPTIVE",
+        "maxQueryPerformanceLevel and queryThroughputMultiplier require warehouseType ADAPTIVE",
     ),
     only_when(
         ("tables", "fallbackWarehouse", "fallbackWarehouseRef"),
         _type_is(INTERACTIVE),
-        "tables and fallbackWarehouse need warehouseType INTERACTIVE",
+        "tables and fallbackWarehouse require warehouseType INTERACTIVE",
     ),
     _forbidden_for_type(ADAPTIVE, *_NOT_ADAPTIVE),
     _forbidden_for_type(
@@ -165,24 +165,25 @@ RULES = (
     *_size_rules(),
     Rule(
         "!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1",
-        "queryThroughputMultiplier is 2 or more, or 0 for no limit",
+        "queryThroughputMultiplier must be at least 2, or 0 for no limit",
         "queryThroughputMultiplier",
     ),
     # Snowflake silently adjusts out-of-range values of the next two fields.
     _interactive_rule(
         "autoSuspend",
         f"self.autoSuspend == 0 || self.autoSuspend >= {_DAY_SECONDS}",
-        f"an interactive warehouse stops after {_DAY_SECONDS} idle seconds at the soonest: set autoSuspend to that, or to 0",
+        f"autoSuspend must be 0 or at least {_DAY_SECONDS} for an interactive warehouse",
     ),
     _interactive_rule(
         "statementTimeoutInSeconds",
-        f"(self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= {_INTERACTIVE_MAX_TIMEOUT_SECONDS})",
-        f"statements run for at most {_INTERACTIVE_MAX_TIMEOUT_SECONDS} seconds in an interactive warehouse: set that, or less",
+        "(self.statementTimeoutInSeconds >= 1 && "
+        f"self.statementTimeoutInSeconds <= {_INTERACTIVE_MAX_TIMEOUT_SECONDS})",
+        f"statementTimeoutInSeconds must be from 1 to {_INTERACTIVE_MAX_TIMEOUT_SECONDS} for an interactive warehouse",
     ),
     _interactive_rule(
         "maxClusterCount",
         f"self.maxClusterCount <= {_INTERACTIVE_MAX_CLUSTERS}",
-        f"an interactive warehouse has at most {_INTERACTIVE_MAX_CLUSTERS} clusters",
+        f"maxClusterCount must be at most {_INTERACTIVE_MAX_CLUSTERS} for an interactive warehouse",
     ),
 )
 
@@ -223,7 +224,7 @@ def _alter_tables(target: Target, desired: Sequence[str] | None, observed: objec
 
 
 def _observe_constraint(observation: Observation) -> object:
-    """Observe the resource constraint of a Snowpark-optimized warehouse. Other types use the column for the generation."""
+    """Observe a Snowpark-optimized warehouse's constraint. Other types use the column for the generation."""
     row = observation.row
     return row.get("resource_constraint", UNKNOWN) if row.get("type") == SNOWPARK else UNKNOWN
 
@@ -332,8 +333,6 @@ class WarehouseSpec(SnowflakeSpec):
     """Warehouse that runs the queries that an interactive warehouse cannot serve."""
     fallback_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="fallback_warehouse")
     """Reference to a Warehouse resource. Alternative to fallbackWarehouse."""
-    tags: TagValues | None = tags()
-    """Tags on the warehouse, as a map from tag name to value."""
 
 
 def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
@@ -346,12 +345,12 @@ def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
 
 def _warnings(spec: WarehouseSpec) -> Iterator[str]:
     if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
-        yield "initiallySuspended isn't true: the warehouse starts when it is created, and bills at least a minute"
+        yield "the warehouse starts on creation and is billed for at least a minute; set initiallySuspended to true"
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
     if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
         yield (
-            f"resourceConstraint {constraint} needs warehouseSize {MIN_SIZE_BY_CONSTRAINT[constraint]} or more, and a new warehouse "
-            f"would have {size}: set both"
+            f"resourceConstraint {constraint} requires warehouseSize {MIN_SIZE_BY_CONSTRAINT[constraint]} or larger, "
+            f"but a new warehouse would be {size}; set both fields"
         )
 
 

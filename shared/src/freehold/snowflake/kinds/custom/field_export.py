@@ -58,9 +58,7 @@ def parse_status_path(path: str) -> StatusPath:
     """
     segments = tuple(path.removeprefix(STATUS_PREFIX).split("."))
     if not path.startswith(STATUS_PREFIX) or "[" in path or not all(segments):
-        raise ValueError(
-            f"{path} is no path into a status: write {STATUS_PREFIX} and names of fields with dots between them"
-        )
+        raise ValueError(f"invalid status path {path}; use {STATUS_PREFIX} followed by dot-separated field names")
     return segments
 
 
@@ -82,7 +80,7 @@ def value_at(status: Mapping[str, object], path: StatusPath) -> object:
 
 
 def serialize_value(value: object) -> str:
-    """Serialize a value deterministically. Strings are returned unchanged, and other values as JSON with sorted keys."""
+    """Return a string unchanged, and any other value as JSON with sorted keys."""
     if isinstance(value, str):
         return value
     return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
@@ -177,7 +175,7 @@ def _identities(spec: FieldExportSpec, resource: Key, account: str) -> tuple[Ide
 def _validate(spec: FieldExportSpec) -> tuple[str, ...]:
     source = spec.from_.resource
     if source.kind not in KINDS:
-        return (f"spec.from.resource.kind: this release has no kind {source.kind}",)
+        return (f"spec.from.resource.kind: cannot export from kind {source.kind}",)
     try:
         path = parse_status_path(spec.from_.path)
     except ValueError as error:
@@ -185,8 +183,8 @@ def _validate(spec: FieldExportSpec) -> tuple[str, ...]:
     sensitive_path = find_sensitive_field(KINDS[source.kind], path)
     if sensitive_path is None or spec.to.kind == SECRETS.kind:
         return ()
-    relation = "is" if sensitive_path == spec.from_.path else f"shows {sensitive_path}, which is"
-    return (f"spec.from.path: {spec.from_.path} of a {source.kind} {relation} sensitive: set spec.to.kind to Secret",)
+    relation = "is" if sensitive_path == spec.from_.path else f"exposes {sensitive_path}, which is"
+    return (f"spec.from.path: {spec.from_.path} of {source.kind} {relation} sensitive; set spec.to.kind to Secret",)
 
 
 FIELD_EXPORT = CustomKind(

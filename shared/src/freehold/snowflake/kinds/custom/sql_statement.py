@@ -9,8 +9,8 @@ from typing import Annotated
 from pydantic import Field, StringConstraints
 
 from freehold.api.annotations import FORCE_NEW_ANNOTATION
-from freehold.api.common import Name as StoredName
-from freehold.api.common import ObjectName, Status
+from freehold.api.common import Name as ExactName
+from freehold.api.common import Status
 from freehold.api.model import Model
 from freehold.api.resource import (
     AGE,
@@ -32,7 +32,6 @@ from freehold.base.identity import Binding, Identity, Name, digest
 from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.fields import unsupported
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.lexer import InvalidBody
@@ -56,23 +55,14 @@ def _context_database(spec: SQLStatementSpec) -> tuple[str, ...]:
 class ScriptContext(Model):
     """Session context that resolves unqualified names and selects the warehouse."""
 
-    database: Annotated[StoredName, Names("DATABASE", "use")] | None = None
+    database: Annotated[ExactName, Names("DATABASE", "use")] | None = None
     """Current database of the session."""
-    schema_: Annotated[StoredName, Names("SCHEMA", "use", within=_context_database)] | None = Field(
+    schema_: Annotated[ExactName, Names("SCHEMA", "use", within=_context_database)] | None = Field(
         default=None, alias="schema"
     )
     """Current schema of the session. Requires database."""
-    warehouse: Annotated[StoredName, Names("WAREHOUSE", "use")] | None = None
+    warehouse: Annotated[ExactName, Names("WAREHOUSE", "use")] | None = None
     """Warehouse of the session. Defaults to the warehouse of the ProviderConfig."""
-
-
-class SecretParameter(Model):
-    """A value from a Secret."""
-
-    name: ObjectName
-    """Name of the Secret."""
-    key: Annotated[Text, StringConstraints(min_length=1, max_length=253)]
-    """Key in the Secret."""
 
 
 class SQLStatementSpec(SnowflakeSpec):
@@ -100,7 +90,7 @@ class SQLStatementSpec(SnowflakeSpec):
     """
     idempotent: bool = False
     """Declares that the statements are safe to run more than once. Freehold then reruns them if their outcome is
-    unknown, and reruns them if their effect disappears even when missingPolicy does not ask for it.
+    unknown or their effect disappears, even if missingPolicy does not request it.
     """
     dangerous_allow_destructive: bool = False
     """Allows destructive statements in `execute` and `update`: DROP, TRUNCATE, DELETE, REMOVE, CREATE OR REPLACE,
@@ -112,11 +102,6 @@ class SQLStatementSpec(SnowflakeSpec):
     """Timeout of each statement, in seconds. Defaults to the installation's statement timeout, which is 60 by default.
     Use a Task for long-running work.
     """
-    secret_parameters: list[SecretParameter] | None = unsupported(
-        "Snowflake tells the values of bind variables to all who log in as the same user (BIND_VALUES): leave it "
-        "out, and send what holds a secret by hand"
-    )
-    """Values from Secrets to bind in the statements."""
 
 
 class ObserveResult(Model):
@@ -166,8 +151,8 @@ def context_objects(spec: SQLStatementSpec) -> tuple[Binding, ...]:
 def execute_changed_message(spec: SQLStatementSpec) -> str:
     """Return the message for a change to spec.execute after it has run."""
     return (
-        "spec.execute isn't the text whose statements have run: change it back, or set the annotation "
-        f"{FORCE_NEW_ANNOTATION}: {execute_hash(spec)} to have spec.revert run, where it is set, and then this text"
+        "spec.execute was changed after it ran; restore the previous value, or set the annotation "
+        f"{FORCE_NEW_ANNOTATION}: {execute_hash(spec)} to run spec.revert, if set, and then the new statements"
     )
 
 
@@ -220,11 +205,14 @@ def _iter_warnings(spec: SQLStatementSpec) -> Iterator[str]:
         return
     for number, statement in enumerate(statements, 1):
         if statement.words[:1] == ("CREATE",) and (kind := _kind_created_by(statement.words[1:])):
-            yield f"spec.execute: statement {number} makes what a {kind} stands for: declare one, or two fight over it"
+            yield (
+                f"spec.execute: statement {number} creates an object that kind {kind} can manage; use that kind to "
+                "avoid conflicts"
+            )
     if len(statements) > 1 and not spec.idempotent:
         yield (
-            "spec.execute: of several statements the first ones stay when a later one fails: one statement a resource "
-            "is easier to mend"
+            "spec.execute: if a statement fails, earlier statements are not rolled back; use one statement per "
+            "resource to simplify recovery"
         )
 
 
@@ -257,16 +245,16 @@ SQL_STATEMENT = CustomKind(
             AGE,
         ),
         rules=(
-            Rule("!has(self.observeExpect) || has(self.observe)", "observeExpect needs observe", "observeExpect"),
-            Rule("!has(self.update) || has(self.observe)", "update needs observe, to tell when to run it", "update"),
+            Rule("!has(self.observeExpect) || has(self.observe)", "observeExpect requires observe", "observeExpect"),
+            Rule("!has(self.update) || has(self.observe)", "update requires observe", "update"),
             Rule(
                 "!has(self.context) || !has(self.context.schema) || has(self.context.database)",
-                "context.schema needs context.database",
+                "context.schema requires context.database",
                 "context",
             ),
             Rule(
                 "!self.managementPolicies.observeOnly || has(self.observe)",
-                "managementPolicies.observeOnly needs observe",
+                "managementPolicies.observeOnly requires observe",
                 "observe",
             ),
         ),

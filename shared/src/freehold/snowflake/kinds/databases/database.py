@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
-    CONTAINER_RULES,
+    TRANSIENT_RETENTION,
     ContainerSpec,
     container_drop_blockers,
     telemetry_warnings,
@@ -35,7 +35,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
 )
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import TagValues, action, comment, custom, keyword, object_name, tags
+from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
@@ -143,8 +143,6 @@ class DatabaseSpec(ContainerSpec):
     """Replication to other accounts in the organization. Requires ACCOUNTADMIN."""
     comment: Text | None = comment()
     """Comment on the database."""
-    tags: TagValues | None = tags()
-    """Tags on the database, as a map from tag name to value."""
 
 
 def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:
@@ -168,10 +166,10 @@ def _adoption_blocker(observation: Observation) -> str | None:
     """
     row = find_local_row(observation)
     if row is not None and not isinstance(row, Unknown) and not is_primary(row):
-        return f"it is a replica of {row.get('primary')}: declare a SecondaryDatabase"
+        return f"it is a replica of {row.get('primary')}; use a SecondaryDatabase resource"
     kind, origin = observation.row.get("kind", "STANDARD"), observation.row.get("origin")
     if kind != "STANDARD" or origin:
-        return f"it is no ordinary database but {kind}" + (f" from {origin}" if origin else "")
+        return f"it is not a regular database (kind {kind}{f', origin {origin}' if origin else ''})"
     return None
 
 
@@ -198,6 +196,6 @@ DATABASE = ObjectKind(
         )
     ),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
-    rules=CONTAINER_RULES,
+    rules=(TRANSIENT_RETENTION,),
     warnings=telemetry_warnings,
 )

@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
-    CONTAINER_RULES,
+    TRANSIENT_RETENTION,
     ContainerSpec,
     container_drop_blockers,
     telemetry_warnings,
@@ -20,7 +20,6 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import (
-    TagValues,
     comment,
     custom,
     immutable,
@@ -28,7 +27,6 @@ from freehold.snowflake.model.fields import (
     object_name,
     parameter,
     ref,
-    tags,
 )
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import option
@@ -66,8 +64,6 @@ class SchemaSpec(ContainerSpec):
     """Pauses all pipes in the schema."""
     comment: Text | None = comment()
     """Comment on the schema."""
-    tags: TagValues | None = tags()
-    """Tags on the schema, as a map from tag name to value."""
 
 
 SCHEMA = ObjectKind(
@@ -86,7 +82,7 @@ SCHEMA = ObjectKind(
     rules=(
         exactly_one("databaseRef", "databaseName"),
         Rule("self.name != 'INFORMATION_SCHEMA'", "INFORMATION_SCHEMA is reserved by Snowflake", "name"),
-        *CONTAINER_RULES,
+        TRANSIENT_RETENTION,
     ),
     warnings=telemetry_warnings,
 )

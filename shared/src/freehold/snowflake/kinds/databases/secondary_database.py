@@ -13,7 +13,7 @@ from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
-    CONTAINER_RULES,
+    TRANSIENT_RETENTION,
     ContainerSpec,
     telemetry_warnings,
 )
@@ -38,7 +38,7 @@ def _parse_primary(text: str) -> tuple[str, ...]:
     """
     parts = split(text)
     if len(parts) != _PRIMARY_NAME_PARTS:
-        raise InvalidName(f"a primary database is named as ORGANIZATION.ACCOUNT.DATABASE: {text!r}")
+        raise InvalidName(f"invalid primary database {text!r}; use ORGANIZATION.ACCOUNT.DATABASE")
     # Organization and account names are case-insensitive even when quoted.
     organization, account, name = parts
     return organization.upper(), account.upper(), name
@@ -113,8 +113,8 @@ def _unmanageable_reason(observation: Observation) -> str | None:
     if row is None or isinstance(row, Unknown) or not is_primary(row):
         return None
     return (
-        "was promoted and is a primary database now, so that it is left alone. Promote the other one again, or set "
-        "deletionPolicy to Orphan, delete this resource, and declare a Database that adopts it"
+        "was promoted to a primary database, so Freehold does not change or drop it. Promote the former primary "
+        "again, or set deletionPolicy to Orphan, delete this resource and adopt the database with a Database resource"
     )
 
 
@@ -131,8 +131,8 @@ def _drop_veto(observation: Observation) -> str | None:
     row = find_local_row(observation)
     if row is None or isinstance(row, Unknown):
         return (
-            "isn't told to be a replica any more by SHOW REPLICATION DATABASES, so that it is left alone. Let the role "
-            "see its row there, or set deletionPolicy to Orphan"
+            "cannot be dropped because SHOW REPLICATION DATABASES does not list it as a replica. Grant Freehold's role "
+            "access to its row, or set deletionPolicy to Orphan"
         )
     return _unmanageable_reason(observation)
 
@@ -141,14 +141,15 @@ def _adoption_blocker(observation: Observation) -> str | None:
     """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
     row = find_local_row(observation)
     if row is None or isinstance(row, Unknown):
-        return "it is no replica"
+        return "it is not a replica"
     return "it is a primary database" if is_primary(row) else None
 
 
 def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
     primary = _PrimaryCodec().read(spec.as_replica_of)
     if isinstance(primary, tuple) and primary[-1] != spec.name:
-        return (f"views in it that name database {primary[-1]!r} won't find that here", *telemetry_warnings(spec))
+        warning = f"spec.name differs from the primary's name, so views that refer to database {primary[-1]!r} may fail"
+        return (warning, *telemetry_warnings(spec))
     return telemetry_warnings(spec)
 
 
@@ -164,6 +165,6 @@ SECONDARY_DATABASE = ObjectKind(
     drop=DropOptions(blockers=database.DATABASE.drop.blockers, veto=_drop_veto),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
     health=Health(check=_check_health, queries=REPLICATION_QUERIES),
-    rules=CONTAINER_RULES,
+    rules=(TRANSIENT_RETENTION,),
     warnings=_warnings,
 )

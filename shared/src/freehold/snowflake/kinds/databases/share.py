@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.snowflake.kinds.databases._replication import AccountIdentifier
 from freehold.snowflake.model.capabilities import AlterOptions, DropBlocker, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean, Codec
-from freehold.snowflake.model.fields import TagValues, comment, items, object_name, prop, tags
+from freehold.snowflake.model.fields import comment, items, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
@@ -41,9 +41,9 @@ class _AccountsCodec(Codec):
 def _observe_accounts(observation: Observation) -> object:
     row = observation.row
     if row.get("listing_global_name"):
-        return "are told by the listing that the share is in: leave them to that"
+        return "are managed by the share's listing: remove spec.accounts"
     if not row.get("database_name"):
-        return "can't have the share before it has a database: grant it USAGE on one, by a GrantPrivilegesToShare"
+        return "cannot be added until the share has a database: grant USAGE on one with a GrantPrivilegesToShare"
     return (row.get("to"),)
 
 
@@ -78,7 +78,7 @@ def _account_diff(
         account if added else None,
         None if added else account,
         actions=(AlterAction(verb, clause, separate_statement=restrictions is not None),),
-        message="is missing" if added else "is too much",
+        message="is missing" if added else "is not in the spec",
     )
 
 
@@ -116,14 +116,12 @@ class ShareSpec(SnowflakeSpec):
     """Set to false to let a Business Critical account share with accounts on a lower edition. This requires the
     OVERRIDE SHARE RESTRICTIONS privilege.
     """
-    tags: TagValues | None = tags()
-    """Tags on the share, as a map from tag name to value."""
 
 
 def _validate(spec: ShareSpec) -> Iterator[str]:
     counts = Counter(each.upper() for each in spec.accounts or ())
     if duplicates := [each for each, count in counts.items() if count > 1]:
-        yield f"spec.accounts: {duplicates[0]} is listed twice: take one out"
+        yield f"spec.accounts: duplicate account {duplicates[0]}"
 
 
 SHARE = ObjectKind(
@@ -145,11 +143,11 @@ SHARE = ObjectKind(
             DropBlocker(
                 lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),
                 name=lambda row: f"account {row['grantee_name']}",
-                remedy="it would lose what it reads at once, so remove it from accounts first",
+                remedy="consumers would lose access immediately, so remove them from spec.accounts first",
                 complete=True,
             ),
         )
     ),
-    rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions is about accounts: add these"),),
+    rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions requires accounts"),),
     validate=_validate,
 )

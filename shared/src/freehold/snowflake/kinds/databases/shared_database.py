@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import Annotated, Literal
+from typing import Annotated, ClassVar
 
 from pydantic import Field
 
@@ -16,13 +16,12 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, ContainerSpec
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import TagValues, comment, object_name, prop, tags, unsupported
+from freehold.snowflake.model.fields import comment, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Property, spec_fields
 from freehold.snowflake.model.references import Scope
 
-_NO_EFFECT_MESSAGE = "it has no effect on what belongs to another account: leave it out"
 _REVOKED = "<revoked>"
 """The origin that SHOW DATABASES reports after the provider revokes the share."""
 
@@ -38,9 +37,9 @@ def _parse_share(text: str) -> tuple[str, ...]:
     """
     parts = split(text)
     if len(parts) not in (2, 3):
-        raise InvalidName(f"a share is named as ORGANIZATION.ACCOUNT.SHARE: {text!r}")
+        raise InvalidName(f"invalid share name {text!r}; use ORGANIZATION.ACCOUNT.SHARE")
     if not all(_ACCOUNT_PATTERN.fullmatch(part) for part in parts[:-1]):
-        raise InvalidName(f"organizations and accounts have letters, digits and underscores alone: {text!r}")
+        raise InvalidName(f"organization and account in {text!r} must contain only letters, digits and underscores")
     return parts
 
 
@@ -99,26 +98,21 @@ class SharedDatabaseSpec(ContainerSpec):
     """Global name of the source listing, such as GZTSZ290BVA2. Cannot be combined with parameters or a comment.
     Snowflake does not report the listing, so an adopted database may come from any share.
     """
-    data_retention_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect on a shared database."""
-    max_data_extension_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect on a shared database."""
-    metric_level: Literal["ALL", "NONE"] | None = unsupported(_NO_EFFECT_MESSAGE)
-    """Has no effect on a shared database."""
     comment: Text | None = comment()
     """Comment on the database."""
-    tags: TagValues | None = tags()
-    """Tags on the database, as a map from tag name to value."""
+
+    # These inherited parameters have no effect on a shared database. ClassVar removes them from the spec.
+    data_retention_time_in_days: ClassVar[None] = None  # type: ignore[misc]
+    max_data_extension_time_in_days: ClassVar[None] = None  # type: ignore[misc]
+    metric_level: ClassVar[None] = None  # type: ignore[misc]
 
 
 def _check_health(observation: Observation) -> Pending | None:
     """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
     origin = observation.row.get("origin")
     if origin == _REVOKED:
-        return Pending(
-            "can't be read any more, since the account that it comes from has withdrawn the share: ask who runs that"
-        )
-    return None if origin else Pending("can't be read yet, since Snowflake doesn't tell its share so far")
+        return Pending("is no longer readable because the share was revoked. Ask the provider account to restore it")
+    return None if origin else Pending("is not readable yet because Snowflake does not report its share")
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
@@ -126,12 +120,12 @@ def _adoption_blocker(observation: Observation) -> str | None:
     # Replicas and applications also have an origin, but they hold local data that a DROP would destroy.
     if observation.row.get("origin") and observation.row.get("kind") in (None, "IMPORTED DATABASE"):
         return None
-    return "it isn't made from a share"
+    return "it was not created from a share"
 
 
 def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
     return tuple(
-        f"spec.{each.name}: CREATE DATABASE ... FROM LISTING takes nothing else: leave it out"
+        f"spec.{each.name}: cannot be combined with fromListing; remove the field"
         for each in spec_fields(SharedDatabaseSpec)
         if spec.from_listing and each.property.managed and each.value(spec) is not None
     )
@@ -144,7 +138,11 @@ SHARED_DATABASE = ObjectKind(
     # The data belongs to the provider account and survives a drop.
     holds_data=False,
     short_names=("sdb",),
-    privileges={"IMPORT SHARE": "", "IMPORT LISTING": "fromListing", **CONTAINER_PRIVILEGES},
+    privileges={
+        "IMPORT SHARE": "",
+        "IMPORT LISTING": "fromListing",
+        **{name: fields for name, fields in CONTAINER_PRIVILEGES.items() if fields != "metricLevel"},
+    },
     show=ShowOptions(parameters=True),
     alter=AlterOptions(only={"comment"}),
     adoption=Adoption(check=_adoption_blocker),

@@ -1,3 +1,5 @@
+"""Statements for role assignments and the grant option."""
+
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -41,7 +43,7 @@ def grant_statement(binding: Binding, spec: Any) -> Sql:
 
 
 def revoke_statement(binding: Binding, force: bool) -> Sql:
-    """Build the REVOKE statement for a binding. Without `force`, dependent grants block it (RESTRICT is the default)."""
+    """Build the REVOKE statement. Without `force`, dependent grants block it (RESTRICT is the default)."""
     cascade = sql.keywords(" CASCADE" if force else "")
     return sql.sql("REVOKE {it}{cascade}", it=sql.name_sql(bindings.to_revoke_syntax(binding)), cascade=cascade)
 

@@ -132,7 +132,7 @@ class InheritedObjects(FutureObjects):
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
             exactly_one("inAccount", "inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"),
-            Rule("!has(self.inAccount) || self.inAccount", "inAccount is true or left out", "inAccount"),
+            Rule("!has(self.inAccount) || self.inAccount", "inAccount must be true or unset", "inAccount"),
         )
     )
     in_account: bool | None = None
@@ -160,7 +160,7 @@ class OnSchemaObject(Model):
     """Reference to the resource that manages the object. Alternative to objectName."""
     all: AllObjects | None = None
     """Selects all existing objects of a type. Each object gets a separate grant, and new objects get theirs at the next
-    resync. Grants that others made on these objects are not taken over.
+    resync. Existing grants that Freehold did not create are not adopted.
     """
     future: FutureObjects | None = None
     """Selects future objects of a type."""
@@ -202,6 +202,6 @@ class GrantSpec(PrivilegesSpec):
 
 PRIVILEGE_RULES = (
     exactly_one("privileges", "allPrivileges"),
-    Rule("!has(self.allPrivileges) || self.allPrivileges", "allPrivileges is true or left out", "allPrivileges"),
+    Rule("!has(self.allPrivileges) || self.allPrivileges", "allPrivileges must be true or unset", "allPrivileges"),
 )
 """Validation rules for the privilege fields of every grant to a role."""

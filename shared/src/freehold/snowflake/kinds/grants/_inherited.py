@@ -1,3 +1,5 @@
+"""Observe inherited grants, which cover existing and future objects with a single grant."""
+
 from __future__ import annotations
 
 from freehold.base import sql

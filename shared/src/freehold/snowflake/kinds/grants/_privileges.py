@@ -33,8 +33,8 @@ _IMPORTED = "IMPORTED PRIVILEGES"
 _SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ACCOUNTADMIN = "ACCOUNTADMIN"
 _ALL_PRIVILEGES_WARNING = (
-    "spec.allPrivileges: GRANT ALL isn't sent, but each privilege granted by itself: one that Snowflake adds after "
-    "this release isn't among them"
+    "spec.allPrivileges: Freehold grants each privilege separately instead of using GRANT ALL, so privileges that "
+    "Snowflake adds after this release are not included"
 )
 
 
@@ -132,7 +132,7 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
     if selector:
         yield from object_references.reference_errors(selector.object_ref, selector.object_type, "onSchemaObject.")
     if selector and selector.inherited and spec.with_grant_option is not None:
-        yield "spec.withGrantOption: an inherited grant can't be passed on: leave it out"
+        yield "spec.withGrantOption: inherited grants do not support the grant option; remove the field"
     seen: dict[str, str] = {}
     for index, privilege in enumerate(spec.privileges):
         path = f"spec.privileges[{index}]"
@@ -142,7 +142,7 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
             yield f"{path}: {error}"
             continue
         if normalized in seen:
-            yield f"{path}: {privilege} is what {seen[normalized]} says already: leave it out"
+            yield f"{path}: {privilege} duplicates {seen[normalized]}; remove it"
             continue
         seen[normalized] = path
         if reason := _privilege_error(normalized, spec, securable):
@@ -152,13 +152,13 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
 def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
     """Return the reason a privilege cannot be granted, or an empty string."""
     if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
-        return f"{privilege} isn't a single privilege: name each one, such as SELECT"
+        return f"{privilege} is not a single privilege; list each privilege, such as SELECT"
     if privilege == _SHARE_ONLY_PRIVILEGE:
-        return f"{privilege} goes to shares alone: leave it out"
+        return f"{privilege} can only be granted to a share; remove it"
     if privilege == _IMPORTED and spec.with_grant_option:
-        return f"{privilege} can't be passed on: leave withGrantOption out"
+        return f"{privilege} does not support the grant option; remove withGrantOption"
     if privilege == _IMPORTED and len(spec.privileges) > 1:
-        return f"{privilege} stands for all that can be granted on a database from a share: name it alone"
+        return f"{privilege} covers all privileges on a shared database and must be the only privilege listed"
     try:
         privileges.check_privilege(privilege, securable)
     except privileges.InvalidPrivilege as error:
@@ -187,17 +187,17 @@ def future_grant_warnings(future: FutureObjects | None) -> tuple[str, ...]:
         return ()
     plural = future.object_type_plural.lower()
     message = (
-        f"where a schema of the database has future grants of its own on {plural}, to whichever role, this one has no "
-        "effect: grant it on that schema, too"
+        f"this grant has no effect in schemas that have their own future grants on {plural}, to any role; "
+        "add a future grant on each such schema"
     )
     return (message,)
 
 
 def _accountadmin_message(privilege_list: str) -> str:
     return (
-        f"only {_ACCOUNTADMIN} can grant {privilege_list} on the account: set useRole to it, which allowedRoles of the "
-        "ProviderConfig and allowedPrivilegedRoles of the installation must hold, or have an administrator grant it, "
-        "and leave it out here"
+        f"only {_ACCOUNTADMIN} can grant {privilege_list} on the account; set useRole to {_ACCOUNTADMIN}, which must "
+        "be in the ProviderConfig's allowedRoles and the installation's allowedPrivilegedRoles, or remove the "
+        "privilege and ask an administrator to grant it"
     )
 
 

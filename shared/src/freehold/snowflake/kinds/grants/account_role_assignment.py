@@ -40,7 +40,7 @@ class AccountRoleAssignmentSpec(SnowflakeSpec):
 def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     role = yield from resolve_field(spec, "role_name", namespace, kinds)
     if role == ("PUBLIC",):
-        raise InvalidName("everybody has PUBLIC without a grant: name another role")
+        raise InvalidName("PUBLIC is granted to all users and roles automatically; use another role")
     grantee_type = "USER" if spec.to_user or spec.to_user_ref else "ROLE"
     name = yield from resolve_field(spec, f"to_{grantee_type.lower()}", namespace, kinds)
     return (bindings.assignment(bindings.object_part("ROLE", *role), bindings.object_part(grantee_type, *name)),)
@@ -58,13 +58,17 @@ ACCOUNT_ROLE_ASSIGNMENT = BindingKind(
         exactly_one("toRole", "toRoleRef", "toUser", "toUserRef"),
         Rule(
             "!has(self.roleName) || !has(self.toRole) || self.roleName != self.toRole",
-            "a role can't be granted to itself",
+            "a role cannot be granted to itself",
             "toRole",
         ),
-        Rule("!has(self.roleName) || self.roleName != 'PUBLIC'", "everybody has PUBLIC without a grant", "roleName"),
+        Rule(
+            "!has(self.roleName) || self.roleName != 'PUBLIC'",
+            "PUBLIC is granted to all users and roles automatically",
+            "roleName",
+        ),
         Rule(
             "!has(self.withGrantOption) || has(self.toRole) || has(self.toRoleRef)",
-            "users can't pass roles on: remove withGrantOption",
+            "withGrantOption is not supported for a user; remove the field",
             "withGrantOption",
         ),
     ),

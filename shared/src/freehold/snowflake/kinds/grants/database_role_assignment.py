@@ -48,7 +48,7 @@ def _bindings(spec: DatabaseRoleAssignmentSpec, namespace: str, kinds: Mapping[s
     grantee_type = _grantee_type(spec)
     name = yield from resolve_field(spec, f"to_{grantee_type.lower().replace(' ', '_')}", namespace, kinds)
     if grantee_type == "DATABASE ROLE" and name[0] != role[0]:
-        raise InvalidName(f"a role of database {role[0]!r} can't be granted to one of database {name[0]!r}")
+        raise InvalidName(f"a role in database {role[0]!r} cannot be granted to a role in database {name[0]!r}")
     return (
         bindings.assignment(bindings.object_part("DATABASE ROLE", *role), bindings.object_part(grantee_type, *name)),
     )
@@ -74,7 +74,7 @@ DATABASE_ROLE_ASSIGNMENT = BindingKind(
         exactly_one(*_GRANTEE_FIELDS),
         Rule(
             "!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))",
-            "shares can't pass roles on: remove withGrantOption",
+            "withGrantOption is not supported for a share; remove the field",
             "withGrantOption",
         ),
     ),

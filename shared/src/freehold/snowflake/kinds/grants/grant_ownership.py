@@ -55,14 +55,13 @@ _IN_ACCOUNT = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is
 _IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.DATABASE))
 
 _TRANSFER_WARNINGS: Mapping[str, str] = {
-    "TASK": "a task that runs by itself is suspended for the transfer and resumed, which takes EXECUTE TASK of the new "
-    "owner, and that Freehold's role has the new owner's. One of a graph isn't transferred, which would cut that "
-    "apart",
-    "PIPE": "the transfer is refused while the pipe runs: pause it first, and have the new owner resume it by "
+    "TASK": "a scheduled task is suspended for the transfer and then resumed, so the new owner needs EXECUTE TASK and "
+    "Freehold's role must inherit the new owner; tasks in a graph are not transferred, because that would break it",
+    "PIPE": "a running pipe cannot be transferred; pause it first, then resume it as the new owner with "
     "SYSTEM$PIPE_FORCE_RESUME",
-    "ALERT": "the transfer suspends the alert: for it to run again the new owner needs EXECUTE ALERT on the account",
-    "DYNAMIC TABLE": "without USAGE on its warehouse the new owner's dynamic table isn't refreshed any more",
-    "EXTERNAL TABLE": "the transfer turns automatic refreshes off: the new owner turns them on again",
+    "ALERT": "the transfer suspends the alert; to resume it, the new owner needs EXECUTE ALERT on the account",
+    "DYNAMIC TABLE": "the dynamic table stops refreshing unless the new owner has USAGE on its warehouse",
+    "EXTERNAL TABLE": "the transfer disables automatic refresh; the new owner must enable it again",
 }
 """Warnings about the side effects of a transfer, by object type (see "Usage notes" of GRANT OWNERSHIP)."""
 
@@ -72,7 +71,7 @@ _CONTAINER_CONFIG = ConfigDict(
         exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"),
         Rule(
             "self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))",
-            "schemas lie in a database: set inDatabase or inDatabaseRef",
+            "objectTypePlural SCHEMAS requires inDatabase or inDatabaseRef",
             "objectTypePlural",
         ),
     )
@@ -191,7 +190,7 @@ def _bindings(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind
         database, *_ = split_in_database(spec.database_role)
         name_parts = next(each.parts for each in securable if isinstance(each, Named))
         if name_parts[0] != database or (spec.object_type or "") in _IN_ACCOUNT:
-            raise InvalidName(f"a role of database {database!r} can own nothing outside of it")
+            raise InvalidName(f"a role in database {database!r} can only own objects in that database")
     return (bindings.ownership(securable),)
 
 
@@ -209,7 +208,7 @@ def _parse_object(object_type: str, text: str) -> BindingPart:
     if object_type in _IN_ACCOUNT:
         parts = split(text)
         if len(parts) != 1:
-            raise InvalidName(f"a {object_type.lower()} has a name of one part: {text!r}")
+            raise InvalidName(f"{object_type.lower()} name {text!r} must have exactly one part")
         return bindings.object_part(object_type, *parts)
     if object_type in _IN_DATABASE:
         return bindings.object_part(object_type, *split_in_database(text))
@@ -278,14 +277,15 @@ def _new_owner(spec: GrantOwnershipSpec) -> str | None:
 
 def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
     if spec.future is not None:
-        return (
-            "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByAnotherRole",
-            *_privileges.future_grant_warnings(spec.future),
+        message = (
+            "objects that Freehold creates there will be owned by the new owner, so their resources will be blocked "
+            "with reason OwnedByAnotherRole"
         )
+        return (message, *_privileges.future_grant_warnings(spec.future))
     object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""
     message = (
-        f"once the {object_type.lower()} is another role's, Freehold changes and drops it only where its own role has that "
-        "one: the resource that declares it may become NotVisible"
+        f"after the transfer, Freehold can alter or drop the {object_type.lower()} only if Freehold's role inherits "
+        "the new owner; otherwise the resource that manages it may report NotVisible"
     )
     return (message, *filter(None, [_TRANSFER_WARNINGS.get(object_type)]))
 
@@ -297,7 +297,7 @@ def _immutable_future_owner(owner: str) -> Rule:
     """
     return Rule(
         f"!has(self.future) || !has(self.{owner}) || (has(oldSelf.{owner}) && self.{owner} == oldSelf.{owner})",
-        "the owner of objects to come can't be changed: delete the resource, and apply it with the other role",
+        "the owner of future objects is immutable; delete the resource and recreate it with the other role",
         owner,
     )
 
@@ -332,12 +332,12 @@ GRANT_OWNERSHIP = BindingKind(
         exactly_one("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef"),
         *map(_immutable_future_owner, ("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef")),
         only_when(
-            ("currentGrantsBehavior",), "!has(self.future)", "nothing is granted on objects to come: leave it out"
+            ("currentGrantsBehavior",), "!has(self.future)", "currentGrantsBehavior cannot be combined with future"
         ),
         Rule(
             f"!has(self.objectType) || !(self.objectType in {sorted(_IN_ACCOUNT)}) || "
             "(has(self.accountRole) || has(self.accountRoleRef))",
-            "database roles own only what is in their database: name an account role",
+            "a database role cannot own an account-level object; use accountRole or accountRoleRef",
             "objectType",
         ),
     ),

@@ -87,7 +87,7 @@ GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
         *PRIVILEGE_RULES,
         exactly_one("accountRole", "accountRoleRef"),
         exactly_one("onAccount", "onAccountObject", "onSchema", "onSchemaObject"),
-        Rule("!has(self.onAccount) || self.onAccount", "onAccount is true or left out", "onAccount"),
+        Rule("!has(self.onAccount) || self.onAccount", "onAccount must be true or unset", "onAccount"),
     ),
     validate=_validate,
     warnings=lambda spec: _privileges.grant_warnings(spec, _securable_type(spec)),

@@ -41,9 +41,9 @@ def _bindings(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Ma
     role = yield from resolve_field(spec, "database_role", namespace, kinds)
     database = next((piece.parts[0] for piece in securable if isinstance(piece, Named)), None)
     if database is None:
-        raise InvalidName("spec.onSchemaObject.inherited.inAccount is for account roles: name the role's database")
+        raise InvalidName("spec.onSchemaObject.inherited.inAccount requires an account role; use inDatabase instead")
     if database != role[0]:
-        raise InvalidName(f"a role of database {role[0]!r} has no privileges in database {database!r}")
+        raise InvalidName(f"a role in database {role[0]!r} cannot be granted privileges in database {database!r}")
     return _privileges.grant_bindings(
         _privileges.desired_privileges(spec, _securable_type(spec)),
         securable,
@@ -71,7 +71,7 @@ def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
     yield from _privileges.grant_errors(spec, _securable_type(spec))
     for index, privilege in enumerate(spec.privileges):
         if privilege == "IMPORTED PRIVILEGES":
-            yield f"spec.privileges[{index}]: {privilege} can't be granted to a database role: grant it to an account role"
+            yield f"spec.privileges[{index}]: {privilege} cannot be granted to a database role; use an account role"
 
 
 GRANT_PRIVILEGES_TO_DATABASE_ROLE = BindingKind(

@@ -117,12 +117,15 @@ def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
     for index, privilege in enumerate(spec.privileges):
         if privilege == "REFERENCE_USAGE":
             yield (
-                f"spec.privileges[{index}]: SHOW GRANTS has no row of REFERENCE_USAGE, which can be neither watched "
-                "nor taken back: grant it yourself"
+                f"spec.privileges[{index}]: Freehold cannot observe or revoke REFERENCE_USAGE because SHOW GRANTS does "
+                "not report it; grant it manually"
             )
         elif privilege not in _SHAREABLE_PRIVILEGES[object_type]:
             supported = " and ".join(_SHAREABLE_PRIVILEGES[object_type])
-            yield f"spec.privileges[{index}]: {privilege} on a {object_type.lower()} can't be in a share, but {supported} can"
+            yield (
+                f"spec.privileges[{index}]: {privilege} on a {object_type.lower()} cannot be granted to a share; "
+                f"supported: {supported}"
+            )
 
 
 def _list_query(binding: Binding) -> ListQuery:

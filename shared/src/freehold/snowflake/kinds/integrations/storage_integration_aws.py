@@ -73,7 +73,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         pattern=arns.ROLE,
     )
     """ARN of the IAM role that can access the buckets, such as arn:aws:iam::001234567890:role/snowflake. The role must
-    trust the IAM user in status.outputs. This also applies after a change of role, or stages fail when used.
+    trust the IAM user in status.outputs. Otherwise stages fail when used, also after a change of role.
     """
     storage_aws_external_id: Text | None = _described_prop(
         "STORAGE_AWS_EXTERNAL_ID",
@@ -109,7 +109,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
 
 def _adoption_blocker(observation: Observation) -> str | None:
     provider = str(describe_property("STORAGE_PROVIDER")(observation))
-    return None if provider.startswith("S3") else f"its storage provider is {provider}, and this kind is for Amazon S3"
+    return None if provider.startswith("S3") else f"its storage provider is {provider}, not Amazon S3"
 
 
 def _locations_rule(field: str, condition: str, message: str) -> Rule:
@@ -120,7 +120,7 @@ _MATCHES_PROVIDER = (
     "each == '*' || each.startsWith("
     "self.storageProvider == 'S3GOV' ? 's3gov://' : self.storageProvider == 'S3CHINA' ? 's3china://' : 's3://')"
 )
-_SCHEME_MESSAGE = "a location begins with s3://, with s3gov:// for S3GOV, and with s3china:// for S3CHINA"
+_SCHEME_MESSAGE = "locations must start with s3:// for S3, s3gov:// for S3GOV or s3china:// for S3CHINA"
 
 _PARTITIONS = {"S3": "aws", "S3GOV": "aws-us-gov", "S3CHINA": "aws-cn"}
 
@@ -129,8 +129,8 @@ def _warnings(spec: StorageIntegrationAWSSpec) -> Iterator[str]:
     expected, actual = _PARTITIONS[spec.storage_provider], spec.storage_aws_role_arn.split(":")[1]
     if actual != expected:
         yield (
-            f"storageAWSRoleARN is of partition {actual}, and buckets of storageProvider {spec.storage_provider} are of "
-            f"{expected}: roles have access within their partition alone"
+            f"storageAWSRoleARN is in AWS partition {actual}, but storageProvider {spec.storage_provider} uses "
+            f"{expected}; a role can only access buckets in its own partition"
         )
 
 
@@ -155,7 +155,7 @@ STORAGE_INTEGRATION_AWS = ObjectKind(
         _locations_rule("storageBlockedLocations", f"each != '*' && ({_MATCHES_PROVIDER})", _SCHEME_MESSAGE),
         Rule(
             "!('*' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1",
-            "* allows everything: let it stand alone, and use storageBlockedLocations for what is not allowed",
+            "* must be the only allowed location; use storageBlockedLocations for exceptions",
             "storageAllowedLocations",
         ),
     ),

@@ -61,14 +61,14 @@ class DefaultNamespaceCodec(Codec):
 
 def check_namespace(text: str) -> None:
     if len(split(text)) > 2:  # at most DATABASE.SCHEMA
-        raise InvalidName(f"a default namespace is DATABASE or DATABASE.SCHEMA: {text!r}")
+        raise InvalidName(f"invalid default namespace {text!r}; use DATABASE or DATABASE.SCHEMA")
 
 
 _PEM_ARMOR = re.compile(r"-----(BEGIN|END) [A-Z ]+-----|\s+")
 _DER_SEQUENCE_TAG = 0x30
 _DER_LONG_FORM_BIT = 0x80
 
-_PUBLIC_KEY_REMEDY = "store the public key in PEM form, as `openssl pkey -in key.pem -pubout` prints it"
+_PUBLIC_KEY_REMEDY = "use a PEM public key, as printed by `openssl pkey -in key.pem -pubout`"
 
 
 def public_key_body(text: str) -> str:
@@ -85,7 +85,7 @@ def check_public_key(text: str) -> None:
     try:
         der = base64.b64decode(public_key_body(text), validate=True)
     except binascii.Error:
-        raise ValueError(f"this is no key: {_PUBLIC_KEY_REMEDY}") from None
+        raise ValueError(f"the value is not a valid key; {_PUBLIC_KEY_REMEDY}") from None
     # SubjectPublicKeyInfo is a sequence that starts with a sequence, while a private key is a sequence that starts with
     # an integer (RFC 5280, section 4.1; RFC 5208, section 5; RFC 8017, appendix A.1.2).
     start = 2 + (der[1] & ~_DER_LONG_FORM_BIT if len(der) > 1 and der[1] & _DER_LONG_FORM_BIT else 0)
@@ -94,7 +94,7 @@ def check_public_key(text: str) -> None:
         or der[:1] != bytes([_DER_SEQUENCE_TAG])
         or der[start : start + 1] != bytes([_DER_SEQUENCE_TAG])
     ):
-        raise ValueError(f"this is no public key: {_PUBLIC_KEY_REMEDY}")
+        raise ValueError(f"the value is not a public key; {_PUBLIC_KEY_REMEDY}")
 
 
 def public_key_fingerprint(key: str) -> str:
@@ -120,11 +120,12 @@ _NonEmptyString = Annotated[Text, StringConstraints(min_length=1, max_length=102
 
 
 def _required_for(types: tuple[str, ...], field: str) -> Rule:
-    return Rule(f"!(self.type in {[*types]}) || has(self.{field})", f"type {' and '.join(types)} needs {field}", field)
+    message = f"{field} is required for type {' or '.join(types)}"
+    return Rule(f"!(self.type in {[*types]}) || has(self.{field})", message, field)
 
 
 def _allowed_only_for(field: str, types: tuple[str, ...]) -> Rule:
-    return Rule(f"self.type in {[*types]} || !has(self.{field})", f"{field} goes with type {' or '.join(types)}", field)
+    return Rule(f"self.type in {[*types]} || !has(self.{field})", f"{field} requires type {' or '.join(types)}", field)
 
 
 class WorkloadIdentity(Model):

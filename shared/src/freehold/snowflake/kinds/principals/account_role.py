@@ -7,7 +7,7 @@ from freehold.api.resource import Domain, Rule
 from freehold.api.text import Text
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, StatusOptions
-from freehold.snowflake.model.fields import TagValues, comment, object_name, tags
+from freehold.snowflake.model.fields import comment, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
@@ -24,13 +24,11 @@ class AccountRoleSpec(SnowflakeSpec):
     """Name of the role in Snowflake. Case-sensitive."""
     comment: Text | None = comment()
     """Comment on the role."""
-    tags: TagValues | None = tags()
-    """Tags on the role, as a map from tag name to value."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
     """Reject adoption of the session's current role, which this session cannot drop and no other session should."""
-    return "it is the role that Freehold works with" if observation.row.get("is_current") == "Y" else None
+    return "it is Freehold's role" if observation.row.get("is_current") == "Y" else None
 
 
 ACCOUNT_ROLE = ObjectKind(
@@ -46,7 +44,7 @@ ACCOUNT_ROLE = ObjectKind(
     rules=(
         Rule(
             f"!(self.name in {list(SYSTEM_ROLES)})",
-            f"{', '.join(SYSTEM_ROLES)} are Snowflake's own roles and are neither made nor dropped",
+            f"name must not be a system-defined role: {', '.join(SYSTEM_ROLES)}",
             "name",
         ),
     ),

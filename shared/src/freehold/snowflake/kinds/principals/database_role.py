@@ -9,7 +9,7 @@ from freehold.api.resource import Domain, exactly_one
 from freehold.api.text import Names, Text
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
 from freehold.snowflake.model.capabilities import AlterOptions, DropOptions, ObjectType, ShowOptions, StatusOptions
-from freehold.snowflake.model.fields import TagValues, comment, immutable, object_name, ref, tags
+from freehold.snowflake.model.fields import comment, immutable, object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -28,8 +28,6 @@ class DatabaseRoleSpec(SnowflakeSpec):
     """Name of the role in Snowflake. Case-sensitive."""
     comment: Text | None = comment()
     """Comment on the role."""
-    tags: TagValues | None = tags()
-    """Tags on the role, as a map from tag name to value."""
 
 
 DATABASE_ROLE = ObjectKind(

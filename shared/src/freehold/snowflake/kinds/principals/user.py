@@ -7,9 +7,7 @@ from typing import Annotated, Literal
 from freehold.api.common import Name, OwnName, Reference, SecretKeyReference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.api.text import Names, Text
-from freehold.base import sql
 from freehold.base.identifiers import split
-from freehold.base.sql import Sql
 from freehold.snowflake.kinds.principals import _user_fields
 from freehold.snowflake.kinds.principals._user_fields import (
     DefaultNamespaceCodec,
@@ -40,7 +38,7 @@ from freehold.snowflake.model.composite_fields import (
     known_parameters_rule,
     parameters,
 )
-from freehold.snowflake.model.fields import TagValues, comment, object_name, prop, ref, tags
+from freehold.snowflake.model.fields import comment, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
@@ -89,10 +87,6 @@ def _observe_type(observation: Observation) -> object:
 def _observe_password(observation: Observation) -> object:
     """Return None if the user has no password, and otherwise UNKNOWN, because the value cannot be read."""
     return None if Boolean().read(observation.row.get("has_password")) is False else UNKNOWN
-
-
-def _describe_query(target: Target) -> Sql:
-    return sql.sql("DESCRIBE USER {name}", name=target.name)
 
 
 def _namespace_type(spec: UserSpec) -> str:
@@ -238,17 +232,15 @@ class UserSpec(SnowflakeSpec):
     parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(USER_PARAMETERS, level=TYPE)
     """Parameters of the user by name, such as STATEMENT_TIMEOUT_IN_SECONDS: "600". Unlisted parameters are not managed.
     """
-    tags: TagValues | None = tags()
-    """Tags on the user, as a map from tag name to value."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
     # An account without the type column has only PERSON users.
     type_, owner = str(observation.row.get("type") or "PERSON"), observation.owner
     if type_ not in ("PERSON", SERVICE, LEGACY_SERVICE):
-        return f"it is one of Snowflake's own users, of type {type_}"
+        return f"it is a Snowflake-managed user of type {type_}"
     if owner in _SCIM_PROVISIONER_ROLES:
-        return f"an identity provider manages it, as role {owner}"
+        return f"it is managed by an identity provider through role {owner}"
     return None
 
 
@@ -270,13 +262,13 @@ def _breaks_login(_user: Target, difference: FieldDiff, login: CurrentLogin) -> 
 def _warnings(spec: UserSpec) -> tuple[str, ...]:
     if spec.type != LEGACY_SERVICE:
         return ()
-    remedy = "have this one log in by a key pair or a workload identity"
-    return (f"Snowflake turns users of type LEGACY_SERVICE into SERVICE, which have no password: {remedy}",)
+    remedy = "use a key pair or workload identity"
+    return (f"Snowflake converts LEGACY_SERVICE users to SERVICE users, which have no password; {remedy}",)
 
 
 def _forbidden_for_type(type_: str, *fields: str) -> Rule:
     condition = f"!(has(self.type) && self.type == '{type_}')"
-    return only_when(fields, condition, f"users of type {type_} have none of {', '.join(fields)}")
+    return only_when(fields, condition, f"type {type_} does not support {', '.join(fields)}")
 
 
 _PERSON_ONLY_FIELDS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
@@ -288,7 +280,7 @@ USER = ObjectKind(
     holds_data=True,
     short_names=("usr",),
     queries=(
-        Query(DESCRIBE_QUERY, _describe_query),
+        Query(DESCRIBE_QUERY, Target.describe),
         Query(_user_fields.WORKLOAD_IDENTITY_DETAIL, _user_fields.workload_identity_query),
     ),
     show=ShowOptions(parameters=True, required_columns={"login_name", "owner"}),
@@ -317,12 +309,12 @@ USER = ObjectKind(
         only_when(
             ("workloadIdentity",),
             f"has(self.type) && self.type in ['{SERVICE}', '{LEGACY_SERVICE}']",
-            f"workloadIdentity needs type {SERVICE} or {LEGACY_SERVICE}",
+            f"workloadIdentity requires type {SERVICE} or {LEGACY_SERVICE}",
         ),
         only_when(
             ("mustChangePassword",),
             "!self.mustChangePassword || has(self.password)",
-            "mustChangePassword true needs a password: name the Secret that holds the first one",
+            "mustChangePassword requires password; refer to a Secret with the initial password",
         ),
         at_most_one("rsaPublicKey", "rsaPublicKeyValue"),
         at_most_one("rsaPublicKey2", "rsaPublicKey2Value"),
@@ -331,7 +323,7 @@ USER = ObjectKind(
         at_most_one("networkPolicy", "networkPolicyRef"),
         Rule(
             "!has(self.parameters) || !('NETWORK_POLICY' in self.parameters)",
-            "the network policy of a user is set by networkPolicy, not among the parameters",
+            "parameters must not contain NETWORK_POLICY; use networkPolicy instead",
             "parameters",
         ),
         known_parameters_rule("parameters", USER_PARAMETERS),

@@ -45,13 +45,13 @@ def _parse_network(text: str) -> IPv4Network:
         return IPv4Network(text, strict=False)
     except ValueError as error:
         raise ValueError(
-            f"{text!r} is neither an IPv4 address nor a range such as 192.0.2.0/24; IPv6 needs a NetworkRule"
+            f"{text!r} is not an IPv4 address or CIDR range such as 192.0.2.0/24; for IPv6, use a NetworkRule"
         ) from error
 
 
 def _check_blockable(text: str) -> None:
     if _parse_network(text).prefixlen == 0:
-        raise ValueError(f"{text} is every address, which Snowflake refuses to block: name the ranges to keep out")
+        raise ValueError(f"Snowflake cannot block all addresses ({text}); list specific ranges")
 
 
 class _AddressesCodec(StringSet):
@@ -62,7 +62,7 @@ class _AddressesCodec(StringSet):
 
 
 class _RulesCodec(Codec):
-    """Codec for a set of network rules. Accounts print either JSON with qualified names or comma-separated bare names."""
+    """Codec for a set of network rules, printed as JSON with qualified names or as comma-separated bare names."""
 
     def render(self, value: Any) -> Sql:
         names = sorted(value) if isinstance(value, frozenset) else [split(each) for each in value]
@@ -148,15 +148,15 @@ def _validate(spec: NetworkPolicySpec) -> Iterator[str]:
     """Require an explicit allow list, because a policy that allows nothing locks out all of its users."""
     if all(getattr(spec, each) is None for each in _ALLOW_FIELDS) and not spec.management_policies.observe_only:
         yield (
-            "spec.allowedIPList: a policy that allows nothing lets nobody sign in: list addresses here or rules in "
-            "allowedNetworkRuleRefs, or write allowedIPList: [] if that is meant"
+            "spec.allowedIPList: a policy without an allow list blocks all logins; set allowedIPList or "
+            "allowedNetworkRuleRefs, or set allowedIPList: [] to confirm"
         )
 
 
 def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
     allow_lists = [getattr(spec, each) for each in _ALLOW_FIELDS]
     if any(each is not None for each in allow_lists) and not any(allow_lists):
-        yield "nothing is allowed: whoever has this policy can't sign in"
+        yield "the allow lists are empty, so users with this policy cannot log in"
 
 
 NETWORK_POLICY = ObjectKind(

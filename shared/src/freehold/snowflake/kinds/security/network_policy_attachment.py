@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, Reference
-from freehold.api.resource import Domain, Rule, exactly_one
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identity import Binding
@@ -80,7 +80,7 @@ def _unset(binding: Binding, _force: bool) -> Sql:
 
 def _warnings(spec: NetworkPolicyAttachmentSpec) -> Iterator[str]:
     if spec.target_type == "ACCOUNT":
-        yield "all users of the account without a policy of their own can sign in only as this policy lets them"
+        yield "this policy restricts logins for every user in the account who has no user-level network policy"
 
 
 NETWORK_POLICY_ATTACHMENT = BindingKind(
@@ -97,10 +97,10 @@ NETWORK_POLICY_ATTACHMENT = BindingKind(
         exactly_one("policyName", "policyRef"),
         Rule(
             "(self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))",
-            "a USER needs targetName or targetRef, the ACCOUNT has neither",
+            "targetName or targetRef is required for targetType USER and not allowed for ACCOUNT",
             "targetName",
         ),
-        Rule("!has(self.targetName) || !has(self.targetRef)", "set at most one of targetName and targetRef"),
+        at_most_one("targetName", "targetRef"),
     ),
     warnings=_warnings,
 )

@@ -84,7 +84,7 @@ class _IdentifierType:
 
 
 _HOST_PORT_TYPE = _IdentifierType(
-    ("EGRESS",), _is_endpoint, "a domain with a dot, perhaps with a port, such as example.com:443"
+    ("EGRESS",), _is_endpoint, "a domain with at least one dot and an optional port, such as example.com:443"
 )
 
 _IDENTIFIER_TYPES: Mapping[str, _IdentifierType] = {
@@ -99,17 +99,17 @@ _IDENTIFIER_TYPES: Mapping[str, _IdentifierType] = {
     "AWSVPCEID": _IdentifierType(
         ("INGRESS", "INTERNAL_STAGE", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"),
         lambda value: re.fullmatch("vpce-[0-9a-f]+", value) is not None,
-        "the id of a VPC endpoint, such as vpce-0fa383eb170331202; that of a VPC doesn't do",
+        "a VPC endpoint ID (not a VPC ID), such as vpce-0fa383eb170331202",
     ),
     "AZURELINKID": _IdentifierType(
         ("INGRESS",),
         lambda value: re.fullmatch("[0-9]+", value) is not None,
-        "the LinkID of a private endpoint, which is a number that SYSTEM$GET_PRIVATELINK_AUTHORIZED_ENDPOINTS tells",
+        "the numeric LinkID of a private endpoint, as returned by SYSTEM$GET_PRIVATELINK_AUTHORIZED_ENDPOINTS",
     ),
     "GCPPSCID": _IdentifierType(
         ("INGRESS",),
         _is_psc_connection,
-        "the id of a Private Service Connect endpoint, which is a number, or {id:addresses}",
+        "the numeric ID of a Private Service Connect endpoint, or {id:addresses}",
     ),
     "HOST_PORT": _HOST_PORT_TYPE,
     "PRIVATE_HOST_PORT": _HOST_PORT_TYPE,
@@ -173,9 +173,9 @@ def _validate(spec: NetworkRuleSpec) -> Iterator[str]:
     type_, values = _IDENTIFIER_TYPES[spec.type], spec.value_list or ()
     for index, value in enumerate(values):
         if not type_.is_valid(value):
-            yield f"spec.valueList[{index}]: {value!r} is no value of type {spec.type}, which is {type_.description}"
+            yield f"spec.valueList[{index}]: invalid {spec.type} value {value!r}; use {type_.description}"
     if spec.type == "PRIVATE_HOST_PORT" and len(values) > 1:
-        yield f"spec.valueList: a rule of type {spec.type} has one value, not {len(values)}: make a rule for each"
+        yield f"spec.valueList: type {spec.type} allows one value, not {len(values)}; create one rule per value"
 
 
 NETWORK_RULE = ObjectKind(
@@ -192,7 +192,7 @@ NETWORK_RULE = ObjectKind(
         *(
             Rule(
                 f"self.type != '{name}' || self.mode in {list(each.modes)}",
-                f"a rule of type {name} has mode {' or '.join(each.modes)}",
+                f"type {name} requires mode {' or '.join(each.modes)}",
                 "mode",
             )
             for name, each in _IDENTIFIER_TYPES.items()

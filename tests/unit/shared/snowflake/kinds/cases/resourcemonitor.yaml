@@ -1,9 +1,9 @@
-# What Freehold sends for a ResourceMonitor.
-- case: a bare one
+# Expected statements for ResourceMonitor.
+- case: create with only a name
   spec: {name: RM}
   create: CREATE RESOURCE MONITOR "RM"
   drop: DROP RESOURCE MONITOR "RM"
-- case: with triggers
+- case: create with triggers
   spec:
     name: RM
     creditQuota: 100
@@ -14,7 +14,7 @@
   create: >-
     CREATE RESOURCE MONITOR "RM" WITH CREDIT_QUOTA = 100 FREQUENCY = DAILY START_TIMESTAMP = IMMEDIATELY
     NOTIFY_USERS = ("ALICE", "BOB") TRIGGERS ON 80 PERCENT DO NOTIFY ON 100 PERCENT DO SUSPEND
-- case: every property
+- case: create with every property
   spec:
     name: rm
     creditQuota: 1
@@ -28,10 +28,10 @@
     END_TIMESTAMP = '2031-01-02 03:04' NOTIFY_USERS = ("Jane Smith")
     TRIGGERS ON 110 PERCENT DO SUSPEND_IMMEDIATE ON 5 PERCENT DO NOTIFY
   drop: DROP RESOURCE MONITOR "rm"
-- case: hostile names stay names
+- case: names are escaped
   spec: {name: 'r" WITH CREDIT_QUOTA = 1 "', notifyUsers: ['u"); DROP USER "x']}
   create: CREATE RESOURCE MONITOR "r"" WITH CREDIT_QUOTA = 1 """ WITH NOTIFY_USERS = ("u""); DROP USER ""x")
-- case: a trigger changes, end and users go; users by a statement of their own, which may fail for one of them
+- case: trigger changes, end time is reset and users are reset in a separate statement
   spec:
     name: RM
     creditQuota: 100
@@ -52,7 +52,7 @@
       ALTER RESOURCE MONITOR "RM" SET CREDIT_QUOTA = 100 END_TIMESTAMP = NULL
       TRIGGERS ON 90 PERCENT DO NOTIFY ON 100 PERCENT DO SUSPEND
     - ALTER RESOURCE MONITOR "RM" SET NOTIFY_USERS = ()
-- case: what means the same is left alone
+- case: equivalent values are not drift
   spec:
     name: RM
     creditQuota: 100
@@ -64,93 +64,93 @@
   show: {<<: *full, end_time: 2030-12-31 16:00:00.000 -0800}
   tracked: [creditQuota, frequency, startTimestamp, endTimestamp, notifyUsers, triggers]
   update: []
-- case: several thresholds, with or without blanks
+- case: multiple thresholds match with or without spaces
   spec: {name: RM, creditQuota: 100, triggers: [{threshold: 50, action: NOTIFY}, {threshold: 80, action: NOTIFY}]}
   show: {<<: *full, notify_at: '80%, 50%', suspend_at: ''}
   tracked: [creditQuota, triggers]
   update: []
-- case: an action too many is taken away with the list
+- case: extra trigger is removed by replacing the list
   spec: {name: RM, creditQuota: 100, triggers: [{threshold: 80, action: NOTIFY}]}
   show: *full
   tracked: [creditQuota, triggers]
   update: ['ALTER RESOURCE MONITOR "RM" SET CREDIT_QUOTA = 100 TRIGGERS ON 80 PERCENT DO NOTIFY']
-- case: another quota goes alone
+- case: changed quota is set alone
   spec: {name: RM, creditQuota: 200, triggers: [{threshold: 80, action: NOTIFY}, {threshold: 100, action: SUSPEND}]}
   show: *full
   tracked: [creditQuota, triggers]
   update: ['ALTER RESOURCE MONITOR "RM" SET CREDIT_QUOTA = 200']
-- case: a quota where there is none
+- case: new quota is set
   spec: {name: RM, creditQuota: 200}
   show: {<<: *full, credit_quota: null}
   tracked: [creditQuota]
   update: ['ALTER RESOURCE MONITOR "RM" SET CREDIT_QUOTA = 200']
-- case: the quota goes
+- case: removed quota is reset
   spec: {name: RM}
   show: *full
   tracked: [creditQuota]
   update: ['ALTER RESOURCE MONITOR "RM" SET CREDIT_QUOTA = NULL']
-- case: the schedule goes, and stays as it is
+- case: removed schedule is kept
   spec: {name: RM}
   show: *full
   tracked: [frequency, startTimestamp]
   update: []
-- case: another frequency takes the start along
+- case: changed frequency is set with the start time
   spec: {name: RM, frequency: WEEKLY, startTimestamp: IMMEDIATELY}
   show: *full
   tracked: [frequency, startTimestamp]
   update: ['ALTER RESOURCE MONITOR "RM" SET FREQUENCY = WEEKLY START_TIMESTAMP = IMMEDIATELY']
-- case: a start in the manifest takes the frequency along
+- case: changed start time is set with the frequency
   spec: {name: RM, frequency: MONTHLY, startTimestamp: 2030-01-02 03:04}
   show: *full
   tracked: [frequency, startTimestamp]
   unsent: [startTimestamp]
   update: ['ALTER RESOURCE MONITOR "RM" SET FREQUENCY = MONTHLY START_TIMESTAMP = ''2030-01-02 03:04''']
-- case: a start that differs is sent no more once it was sent, for by then it may have passed
+- case: applied start time is not sent again because it may be in the past
   spec: {name: RM, frequency: MONTHLY, startTimestamp: 2030-01-02 03:04}
   show: *full
   tracked: [frequency, startTimestamp]
   update: []
-- case: a start that passed is not sent where it is so already
+- case: matching start time in the past is not sent
   spec: {name: RM, frequency: MONTHLY, startTimestamp: 2026-01-01 00:00}
   show: *full
   tracked: [frequency, startTimestamp]
   unsent: [frequency, startTimestamp]
   update: []
-- case: a time that can't be read is left alone
+- case: unparsable timestamp is ignored
   spec: {name: RM, endTimestamp: 2031-01-01 00:00}
   show: {<<: *full, end_time: soon}
   tracked: [endTimestamp]
   update: []
-- case: an end where there is none
+- case: new end time is set
   spec: {name: RM, endTimestamp: 2031-01-01 00:00}
   show: {<<: *full, end_time: null}
   tracked: [endTimestamp]
   update: ['ALTER RESOURCE MONITOR "RM" SET END_TIMESTAMP = ''2031-01-01 00:00''']
-- case: users come and go
+- case: users are added and removed
   spec: {name: RM, notifyUsers: [CAROL, ALICE]}
   show: *full
   tracked: [notifyUsers]
   update: ['ALTER RESOURCE MONITOR "RM" SET NOTIFY_USERS = ("ALICE", "CAROL")']
-- case: no users where there are none
+- case: empty user list matches no users
   spec: {name: RM, notifyUsers: []}
   show: {<<: *full, notify_users: null}
   tracked: [notifyUsers]
   update: []
-- case: an account that prints less than others
+- case: missing SHOW columns are ignored
   spec: {name: RM, creditQuota: 100, notifyUsers: [A], triggers: [{threshold: 80, action: NOTIFY}]}
   show: {name: RM, credit_quota: '100.00'}
   tracked: [creditQuota, notifyUsers, triggers]
   update: []
-- case: all triggers go, which takes another monitor
+- case: removing all triggers requires recreation
   spec: {name: RM, creditQuota: 100}
   show: *full
   tracked: [creditQuota, triggers]
   recreate: [triggers]
-- case: the manifest gives up its triggers
+- case: removing triggers from the spec requires recreation
   old: {name: RM, creditQuota: 100, triggers: [{threshold: 80, action: NOTIFY}]}
   spec: {name: RM, creditQuota: 100}
   recreate: [triggers]
-- case: other triggers, quota, schedule and users in the manifest
+- case: trigger, quota, schedule and user changes do not require recreation
   old:
     name: RM
     creditQuota: 100

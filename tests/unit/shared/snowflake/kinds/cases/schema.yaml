@@ -1,14 +1,14 @@
-# What Freehold sends for a Schema. A reference to the database is replaced by its stored name beforehand.
-- case: database and schema are two quoted parts
+# Expected statements for Schema. References to the database are already resolved to names.
+- case: database and schema are quoted separately
   spec: {databaseName: DB, name: S}
   create: CREATE SCHEMA "DB"."S"
-- case: everything in its place
+- case: clauses are in the order that CREATE requires
   spec: {databaseName: DB, name: S, transient: true, managedAccess: true, dataRetentionTimeInDays: 1, pipeExecutionPaused: false, comment: c}
   create: CREATE TRANSIENT SCHEMA "DB"."S" WITH MANAGED ACCESS DATA_RETENTION_TIME_IN_DAYS = 1 PIPE_EXECUTION_PAUSED = FALSE COMMENT = 'c'
-- case: a dot belongs to the name
+- case: dots are part of the name
   spec: {databaseName: a.b, name: '"c"'}
   create: CREATE SCHEMA "a.b"."""c"""
-- case: managed access has statements of its own
+- case: managed access uses a separate statement
   spec: {databaseName: DB, name: S, managedAccess: false}
   tracked: [managedAccess, logLevel]
   show: {options: MANAGED ACCESS}
@@ -19,29 +19,29 @@
   tracked: [managedAccess]
   show: {options: 'TRANSIENT, MANAGED ACCESS'}
   update: [ALTER SCHEMA "DB"."S" DISABLE MANAGED ACCESS]
-- case: managed access is enabled on a schema whose options are NULL
+- case: managed access is enabled when options is NULL
   spec: {databaseName: DB, name: S, managedAccess: true}
   tracked: [managedAccess]
   show: {options: null}
   update: [ALTER SCHEMA "DB"."S" ENABLE MANAGED ACCESS]
-- case: "no collation is pinned against the database's"
+- case: empty collation overrides the database's collation
   spec: {databaseName: DB, name: S, defaultDDLCollation: ''}
   tracked: [defaultDDLCollation]
   show: {}
   parameters: {DEFAULT_DDL_COLLATION: [en-ci, DATABASE]}
   update: ['ALTER SCHEMA "DB"."S" SET DEFAULT_DDL_COLLATION = ''''']
-- case: a schema in a transient database is transient, asked or not
+- case: schema inherits transient from its database
   spec: {databaseName: DB, name: S}
   tracked: []
   show: {options: TRANSIENT}
   update: []
-- case: values that only a deep observation reads don't differ in a shallow one
+- case: shallow observation ignores parameters
   spec: {databaseName: DB, name: S, logLevel: INFO}
   tracked: [logLevel]
   show: {}
   shallow: true
   update: []
-- case: a stranger's is left alone
+- case: unmanaged object is not changed
   spec: {databaseName: DB, name: S}
   claim: no ownership proof
   query: SHOW SCHEMAS LIKE 'S' IN DATABASE "DB"
@@ -49,33 +49,33 @@
     - {name: S, owner: FREEHOLD, comment: c}
   blocked_reason: ResourceAlreadyExists
   statements: []
-- case: one that is adopted is made as declared
+- case: adopted object is altered to match the spec
   spec: {databaseName: DB, name: S, comment: d, managementPolicies: {adoptionPolicy: adopt}}
   claim: no ownership proof
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
   statements: ALTER SCHEMA "DB"."S" SET COMMENT = 'd'
-- case: drift is left where it is only to be detected
+- case: drift is not corrected in detect-only mode
   spec: {databaseName: DB, name: S, comment: d, managementPolicies: {driftPolicy: detect-only}}
   claim: owned
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
   statements: []
-- case: what has left the spec is reset all the same
+- case: removed field is reset in detect-only mode
   spec: {databaseName: DB, name: S, managementPolicies: {driftPolicy: detect-only}}
   last_applied: {comment: c}
   claim: owned
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
   statements: ALTER SCHEMA "DB"."S" UNSET COMMENT
-- case: ours is dropped with its resource
+- case: owned object is dropped on deletion
   spec: {databaseName: DB, name: S}
   claim: owned
   deleted: true
   rows:
     - {name: S, owner: FREEHOLD, comment: c}
   statements: DROP SCHEMA "DB"."S"
-- case: another one of its name stays
+- case: another object with the same name is not dropped
   spec: {databaseName: DB, name: S}
   claim: owned previous instance
   deleted: true

@@ -1,15 +1,15 @@
-# What Freehold sends for a SecondaryDatabase.
-- case: a replica
+# Expected statements for SecondaryDatabase.
+- case: create a replica
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   create: CREATE DATABASE "DB" AS REPLICA OF "ORG"."ACC1"."DB"
   drop: DROP DATABASE "DB"
-- case: with retention and comment
+- case: create with retention and comment
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, dataRetentionTimeInDays: 1, comment: r}
   create: CREATE DATABASE "DB" AS REPLICA OF "ORG"."ACC1"."DB" DATA_RETENTION_TIME_IN_DAYS = 1 COMMENT = 'r'
-- case: a transient one whose primary must be quoted
+- case: create a transient replica with a quoted primary
   spec: {name: a.b, transient: true, asReplicaOf: org.acc1."a.b", dataRetentionTimeInDays: 0}
   create: CREATE TRANSIENT DATABASE "a.b" AS REPLICA OF "ORG"."ACC1"."a.b" DATA_RETENTION_TIME_IN_DAYS = 0
-- case: every parameter
+- case: create with every parameter
   spec:
     name: DB
     asReplicaOf: ORG.ACC1.DB
@@ -43,7 +43,7 @@
     USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE = XXLARGE USER_TASK_TIMEOUT_MS = 86400000
     USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS = 10 QUOTED_IDENTIFIERS_IGNORE_CASE = FALSE
     ENABLE_CONSOLE_OUTPUT = TRUE COMMENT = 'it''s'
-- case: a replica as it is, in other spellings
+- case: different spellings are not drift
   spec: {name: DB, asReplicaOf: '"org".acc1."DB"', comment: '', transient: false, dataRetentionTimeInDays: 1}
   tracked: [asReplicaOf, comment, transient, dataRetentionTimeInDays]
   show: {name: DB, comment: null, options: ''}
@@ -54,7 +54,7 @@
       - {name: DB, is_primary: true, snowflake_region: AWS_EU_CENTRAL_1, account_locator: FH1, primary: ORG.ACC1.DB}
       - {name: DB, is_primary: false, snowflake_region: AWS_EU_CENTRAL_1, account_locator: FH2, primary: ORG.ACC1.DB}
   update: []
-- case: changed and removed parameters
+- case: changed parameters are set and removed ones are unset
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, dataRetentionTimeInDays: 7, logLevel: INFO}
   tracked: [asReplicaOf, dataRetentionTimeInDays, logLevel, maxDataExtensionTimeInDays, comment]
   show: {name: DB, comment: c}
@@ -63,7 +63,7 @@
   update:
     - ALTER DATABASE "DB" SET DATA_RETENTION_TIME_IN_DAYS = 7, LOG_LEVEL = 'INFO'
     - ALTER DATABASE "DB" UNSET MAX_DATA_EXTENSION_TIME_IN_DAYS, COMMENT
-- case: every parameter that was removed
+- case: every removed parameter is unset
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   tracked: [asReplicaOf, dataRetentionTimeInDays, externalVolume, catalog, replaceInvalidCharacters, defaultDDLCollation,
     defaultNotebookComputePoolCPU, defaultNotebookComputePoolGPU, storageSerializationPolicy, logLevel, logEventLevel, metricLevel,
@@ -78,47 +78,47 @@
       SUSPEND_TASK_AFTER_NUM_FAILURES, TASK_AUTO_RETRY_ATTEMPTS, USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE,
       USER_TASK_TIMEOUT_MS, USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS, QUOTED_IDENTIFIERS_IGNORE_CASE,
       ENABLE_CONSOLE_OUTPUT
-- case: a replica of another database
+- case: replica of a different database requires recreation
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   tracked: [asReplicaOf]
   show: {name: DB}
   details: {account: [{region: AWS_EU_CENTRAL_1, locator: FH2}], replication: [{name: DB, is_primary: false, snowflake_region: AWS_EU_CENTRAL_1, account_locator: FH2, primary: ORG.ACC3.DB}]}
   recreate: [asReplicaOf]
-- case: a role that isn't shown what is replicated can't tell
+- case: primary is not compared if the role cannot see the replication row
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   tracked: [asReplicaOf]
   show: {name: DB}
   details: {account: [{region: AWS_EU_CENTRAL_1, locator: FH2}], replication: []}
   update: []
-- case: a shallow look tells of the comment alone
+- case: shallow observation compares only the comment
   shallow: true
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, dataRetentionTimeInDays: 7, comment: c}
   tracked: [asReplicaOf, dataRetentionTimeInDays, comment]
   show: {name: DB, comment: d}
   update: ['ALTER DATABASE "DB" SET COMMENT = ''c''']
-- case: another primary is another replica
+- case: primary change requires recreation
   spec: {name: DB, asReplicaOf: ORG.ACC2.DB}
   old: {name: DB, asReplicaOf: ORG.ACC1.DB}
   recreate: [asReplicaOf]
-- case: the primary in another spelling
+- case: primary spelling change does not require recreation
   spec: {name: DB, asReplicaOf: org."acc1".DB}
   old: {name: DB, asReplicaOf: ORG.ACC1.DB}
   recreate: []
-- case: no ALTER makes it transient
+- case: transient change requires recreation
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, transient: true}
   old: {name: DB, asReplicaOf: ORG.ACC1.DB}
   recreate: [transient]
-- case: what wasn't looked at isn't adopted
+- case: database without replication details cannot be adopted
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB}
   adopt: {name: DB, kind: STANDARD}
-  adoption_error: it is no replica
-- case: another text in refresh has it refreshed
+  adoption_error: it is not a replica
+- case: changed refresh value triggers a refresh
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, refresh: monday}
   tracked: [refresh]
   unsent: [refresh]
   show: {name: DB}
   update: [ALTER DATABASE "DB" REFRESH]
-- case: the same text doesn't
+- case: unchanged refresh value does not trigger a refresh
   spec: {name: DB, asReplicaOf: ORG.ACC1.DB, refresh: monday}
   tracked: [refresh]
   show: {name: DB}

@@ -1,12 +1,12 @@
-# What Freehold sends for a Streamlit.
-- case: files copied from a stage
+# Expected statements for Streamlit.
+- case: create with files copied from a stage
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/app', mainFile: main.py, warehouseName: WH, title: My app}
   create: CREATE STREAMLIT "DB"."SC"."APP" FROM '@DB.SC.ST/app' MAIN_FILE = 'main.py' QUERY_WAREHOUSE = "WH" TITLE = 'My app'
   drop: DROP STREAMLIT "DB"."SC"."APP"
-- case: files that stay on a stage
+- case: create with a root location
   spec: {databaseName: DB, schemaName: SC, name: APP, rootLocation: '@DB.SC.ST', mainFile: main.py, externalAccessIntegrations: [E1], comment: c}
   create: CREATE STREAMLIT "DB"."SC"."APP" ROOT_LOCATION = '@DB.SC.ST' MAIN_FILE = 'main.py' EXTERNAL_ACCESS_INTEGRATIONS = ("E1") COMMENT = 'c'
-- case: a container with all that it reaches
+- case: create with a container runtime and external access
   spec:
     databaseName: DB
     schemaName: SC
@@ -26,13 +26,13 @@
     RUNTIME_NAME = 'SYSTEM$ST_CONTAINER_RUNTIME_PY3_11' COMPUTE_POOL = "POOL"
     EXTERNAL_ACCESS_INTEGRATIONS = ("E2", "E1") SECRETS = ('key' = "DB"."SC"."k")
     IMPORTS = ('@DB.SC.ST/lib/a.zip') TITLE = 'it''s' COMMENT = 'c'
-- case: a stage by reference stands for its root
+- case: stage reference resolves to the stage root
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '"DB"."SC"."ST"', warehouseName: WH}
   create: CREATE STREAMLIT "DB"."SC"."APP" FROM '@"DB"."SC"."ST"' QUERY_WAREHOUSE = "WH"
-- case: Snowflake's example
+- case: create without source files
   spec: {databaseName: DB, schemaName: SC, name: APP}
   create: CREATE STREAMLIT "DB"."SC"."APP"
-- case: title removed, warehouse and main file changed
+- case: title is unset, warehouse and main file are set
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/app', mainFile: m2.py, warehouseName: WH2}
   tracked: [from, mainFile, warehouseName, title]
   show: {title: My app, query_warehouse: WH, comment: null}
@@ -40,19 +40,19 @@
   update:
     - ALTER STREAMLIT "DB"."SC"."APP" SET MAIN_FILE = 'm2.py' QUERY_WAREHOUSE = "WH2"
     - ALTER STREAMLIT "DB"."SC"."APP" UNSET TITLE
-- case: an app that nobody but its owner can open gets a live version
+- case: missing live version is added
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/app'}
   tracked: [from]
   show: {}
   details: {describe: [{main_file: streamlit_app.py, live_version_location_uri: null}]}
   update: [ALTER STREAMLIT "DB"."SC"."APP" ADD LIVE VERSION FROM LAST]
-- case: an account that doesn't tell of live versions is believed
+- case: missing live version column is ignored
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/app'}
   tracked: [from]
   show: {}
   details: {describe: [{main_file: streamlit_app.py}]}
   update: []
-- case: spellings that mean the same
+- case: different spellings are not drift
   spec:
     databaseName: DB
     schemaName: SC
@@ -71,37 +71,37 @@
       - {root_location: '@DB.SC.ST/app', main_file: main.py, external_access_integrations: '[E2, E1]',
          import_urls: '[@DB.SC.ST/b.zip, @DB.SC.ST/lib/a.zip]'}
   update: []
-- case: the older name of the runtime on a warehouse is the same
+- case: legacy warehouse runtime name matches
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', runtimeName: SYSTEM$WAREHOUSE_RUNTIME}
   tracked: [from, runtimeName]
   show: {}
   details: {describe: [{runtime_name: SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11, live_version_location_uri: 'snow://x'}]}
   update: []
-- case: a container takes its pool along
+- case: container runtime is set with the compute pool
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: P}
   tracked: [from, runtimeName, computePool]
   show: {}
   details: {describe: [{runtime_name: SYSTEM$WAREHOUSE_RUNTIME, compute_pool: P, live_version_location_uri: 'snow://x'}]}
   update: [ALTER STREAMLIT "DB"."SC"."APP" SET RUNTIME_NAME = 'SYSTEM$ST_CONTAINER_RUNTIME_PY3_11' COMPUTE_POOL = "P"]
-- case: a removed runtime goes back to the warehouse, and its pool stays
+- case: removed runtime resets to the warehouse runtime and keeps the pool
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST'}
   tracked: [from, runtimeName, computePool]
   show: {}
   details: {describe: [{runtime_name: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, compute_pool: P, live_version_location_uri: 'snow://x'}]}
   update: [ALTER STREAMLIT "DB"."SC"."APP" SET RUNTIME_NAME = 'SYSTEM$WAREHOUSE_RUNTIME']
-- case: a secret comes with the integration that lets it through
+- case: secret is set with its integration
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', externalAccessIntegrations: [E], secrets: [{variableName: b, secretName: DB.SC.S}, {variableName: a, secretName: DB.SC."s"}]}
   tracked: [from, externalAccessIntegrations, secrets]
   show: {}
   details: {describe: [{external_access_integrations: '[]', external_access_secrets: '{}', live_version_location_uri: 'snow://x'}]}
   update: ["ALTER STREAMLIT \"DB\".\"SC\".\"APP\" SET EXTERNAL_ACCESS_INTEGRATIONS = (\"E\") SECRETS = ('a' = \"DB\".\"SC\".\"s\", 'b' = \"DB\".\"SC\".\"S\")"]
-- case: secrets as they are
+- case: matching secrets need no statement
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', externalAccessIntegrations: [E], secrets: [{variableName: a, secretName: '"DB"."SC".S'}]}
   tracked: [from, externalAccessIntegrations, secrets]
   show: {}
   details: {describe: [{external_access_integrations: '[E]', external_access_secrets: '{"a": "DB.SC.S"}', live_version_location_uri: 'snow://x'}]}
   update: []
-- case: all that was removed
+- case: removed fields are reset
   spec: {databaseName: DB, schemaName: SC, name: APP}
   tracked: [from, mainFile, warehouseName, externalAccessIntegrations, secrets, imports, title, comment]
   show: {title: t, query_warehouse: WH, comment: c}
@@ -112,51 +112,51 @@
   update:
     - ALTER STREAMLIT "DB"."SC"."APP" SET MAIN_FILE = 'streamlit_app.py' IMPORTS = ()
     - ALTER STREAMLIT "DB"."SC"."APP" UNSET QUERY_WAREHOUSE, EXTERNAL_ACCESS_INTEGRATIONS, SECRETS, TITLE, COMMENT
-- case: imports change
+- case: changed imports are set
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', imports: ['@DB.SC.ST/b.zip', '@DB.SC."st"/a']}
   tracked: [from, imports]
   show: {}
   details: {describe: [{import_urls: null, live_version_location_uri: 'snow://x'}]}
   update: ["ALTER STREAMLIT \"DB\".\"SC\".\"APP\" SET IMPORTS = ('@\"DB\".\"SC\".\"ST\"/b.zip', '@\"DB\".\"SC\".\"st\"/a')"]
-- case: another place on a stage
+- case: changed root location is set
   spec: {databaseName: DB, schemaName: SC, name: APP, rootLocation: '@DB.SC.ST/new', mainFile: main.py}
   tracked: [rootLocation, mainFile]
   show: {}
   details: {describe: [{root_location: '@DB.SC.ST/old', main_file: main.py}]}
   update: ["ALTER STREAMLIT \"DB\".\"SC\".\"APP\" SET ROOT_LOCATION = '@\"DB\".\"SC\".\"ST\"/new'"]
-- case: a removed place stays
+- case: removed root location is kept
   spec: {databaseName: DB, schemaName: SC, name: APP, mainFile: main.py}
   tracked: [rootLocation, mainFile]
   show: {}
   details: {describe: [{root_location: '@DB.SC.ST/old', main_file: main.py}]}
   update: []
-- case: a shallow look tells of title, warehouse and comment alone
+- case: shallow observation compares only title, warehouse and comment
   shallow: true
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', mainFile: main.py, imports: ['@DB.SC.ST/a'], title: t, comment: c}
   tracked: [from, mainFile, imports, title, comment]
   show: {title: s, query_warehouse: WH, comment: c}
   update: ["ALTER STREAMLIT \"DB\".\"SC\".\"APP\" SET TITLE = 't'"]
-- case: an app with files of its own can't be made to read those on a stage
+- case: switching to rootLocation requires recreation
   spec: {databaseName: DB, schemaName: SC, name: APP, rootLocation: '@DB.SC.ST', mainFile: main.py}
   tracked: [rootLocation, mainFile]
   show: {}
   details: {describe: [{main_file: main.py, live_version_location_uri: 'snow://x'}]}
   recreate: [rootLocation]
-- case: an app that reads its files on a stage can't be given files of its own
+- case: switching from rootLocation to from requires recreation
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST', mainFile: main.py}
   tracked: [from, mainFile]
   show: {}
   details: {describe: [{root_location: '@DB.SC.ST', main_file: main.py}]}
   recreate: [from]
-- case: files are copied once
+- case: changing from requires recreation
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/new'}
   old: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/old'}
   recreate: [from]
-- case: another spelling of the same directory, and one that is no longer said
+- case: respelling or removing a directory does not require recreation
   spec: {databaseName: DB, schemaName: SC, name: APP, from: '@"DB".SC.ST/app/'}
   old: {databaseName: DB, schemaName: SC, name: APP, from: '@DB.SC.ST/app'}
   recreate: []
-- case: adopting
+- case: any app can be adopted
   adopt: {name: APP, title: null}
   adoption_error: null
   spec: {databaseName: DB, schemaName: SC, name: APP}

@@ -1,52 +1,52 @@
-# What Freehold sends for a Warehouse. `create` is a spec alone; `update` has what SHOW and SHOW PARAMETERS printed.
-- case: a name is all that is needed
+# Expected statements for Warehouse.
+- case: create with only a name
   spec: {name: WH}
   create: CREATE WAREHOUSE "WH"
-- case: properties stand in the order of the declaration
+- case: properties follow declaration order
   spec: {name: WH, warehouseSize: LARGE, autoSuspend: 60, initiallySuspended: true}
   create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'LARGE' AUTO_SUSPEND = 60 INITIALLY_SUSPENDED = TRUE
-- case: a Snowpark-optimized warehouse with its constraint, monitor and timeout
+- case: create a Snowpark-optimized warehouse with constraint, monitor and timeout
   spec: {name: SP, warehouseType: SNOWPARK-OPTIMIZED, warehouseSize: MEDIUM, resourceConstraint: MEMORY_1X, resourceMonitor: RM, statementTimeoutInSeconds: 60}
   create: CREATE WAREHOUSE "SP" WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' WAREHOUSE_SIZE = 'MEDIUM' RESOURCE_MONITOR = "RM" RESOURCE_CONSTRAINT = 'MEMORY_1X' STATEMENT_TIMEOUT_IN_SECONDS = 60
-- case: the lower-case x of x86 is kept
+- case: lowercase x86 is preserved
   spec: {name: SP, warehouseType: SNOWPARK-OPTIMIZED, resourceConstraint: MEMORY_16X_x86}
   create: CREATE WAREHOUSE "SP" WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' RESOURCE_CONSTRAINT = 'MEMORY_16X_x86'
-- case: a spelling of SHOW becomes the one of DDL
+- case: SHOW size spelling is converted to DDL spelling
   spec: {name: WH, warehouseSize: 2X-Large}
   create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'XXLARGE'
-- case: a spelling that Snowflake refuses is mapped
+- case: size spelling that Snowflake rejects is converted
   spec: {name: WH, warehouseSize: 3XLARGE}
   create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'XXXLARGE'
-- case: an interactive warehouse has a CREATE of its own
+- case: interactive warehouse uses CREATE INTERACTIVE WAREHOUSE
   spec: {name: IW, warehouseType: INTERACTIVE, tables: ['DB.S."t.1"', DB.S.A], fallbackWarehouse: WH}
   create: CREATE INTERACTIVE WAREHOUSE "IW" TABLES ("DB"."S"."A", "DB"."S"."t.1") FALLBACK_WAREHOUSE = "WH"
-- case: an adaptive warehouse
+- case: create an adaptive warehouse
   spec: {name: AW, warehouseType: ADAPTIVE, maxQueryPerformanceLevel: LARGE, queryThroughputMultiplier: 2}
   create: CREATE WAREHOUSE "AW" WAREHOUSE_TYPE = 'ADAPTIVE' MAX_QUERY_PERFORMANCE_LEVEL = 'LARGE' QUERY_THROUGHPUT_MULTIPLIER = 2
-- case: hostile name and comment stay one statement
+- case: name and comment are escaped
   spec: {name: 'a"; DROP DATABASE "X', comment: "it's \\ 'x'; --"}
   create: CREATE WAREHOUSE "a""; DROP DATABASE ""X" COMMENT = 'it''s \\ ''x''; --'
-- case: a removed autoSuspend is set to 600, since UNSET would mean never
+- case: removed autoSuspend is set to 600 because UNSET means never
   spec: {name: WH, warehouseSize: XLARGE}
   tracked: [warehouseSize, autoSuspend, comment]
   show: {type: STANDARD, size: Large, auto_suspend: 60, comment: c, state: STARTED}
   update: [ALTER WAREHOUSE "WH" SET WAREHOUSE_SIZE = 'XLARGE' AUTO_SUSPEND = 600, ALTER WAREHOUSE "WH" UNSET COMMENT]
-- case: every spelling of a size is the same size
+- case: size spellings are equal
   spec: {name: WH, warehouseSize: X2LARGE}
   tracked: [warehouseSize]
   show: {size: 2X-Large}
   update: []
-- case: a removed size stays as it is
+- case: removed size is kept
   spec: {name: WH}
   tracked: [warehouseSize]
   show: {size: 2X-Large}
   update: []
-- case: growing takes the cluster count along
+- case: changed size is set with maxClusterCount
   spec: {name: WH, warehouseSize: XXLARGE, maxClusterCount: 2}
   tracked: [warehouseSize, maxClusterCount]
   show: {size: Medium, max_cluster_count: 2, state: STARTED}
   update: [ALTER WAREHOUSE "WH" SET WAREHOUSE_SIZE = 'XXLARGE' MAX_CLUSTER_COUNT = 2]
-- case: multi-cluster columns that Standard edition lacks mean one cluster
+- case: cluster columns missing on Standard Edition mean one cluster
   spec: {name: WH, minClusterCount: 1, maxClusterCount: 1}
   tracked: [minClusterCount, maxClusterCount]
   show: {size: Medium}
@@ -56,17 +56,17 @@
   tracked: [autoSuspend]
   show: {auto_suspend: null}
   update: []
-- case: the resource monitor has a statement of its own
+- case: resource monitor uses a separate statement
   spec: {name: WH, resourceMonitor: rm, comment: new}
   tracked: [resourceMonitor, comment]
   show: {resource_monitor: 'null', comment: old}
   update: [ALTER WAREHOUSE "WH" SET COMMENT = 'new', ALTER WAREHOUSE "WH" SET RESOURCE_MONITOR = "rm"]
-- case: a removed resource monitor is unset
+- case: removed resource monitor is unset
   spec: {name: WH}
   tracked: [resourceMonitor]
   show: {resource_monitor: RM}
   update: [ALTER WAREHOUSE "WH" UNSET RESOURCE_MONITOR]
-- case: a change of type suspends a running warehouse and sends size and constraint along
+- case: type change suspends a running warehouse and also sets size and constraint
   spec: {name: WH, warehouseType: SNOWPARK-OPTIMIZED, warehouseSize: MEDIUM, resourceConstraint: MEMORY_1X}
   tracked: [warehouseType, warehouseSize]
   show: {type: STANDARD, size: Medium, state: STARTED}
@@ -74,17 +74,17 @@
     - ALTER WAREHOUSE "WH" SUSPEND
     - ALTER WAREHOUSE "WH" SET WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' WAREHOUSE_SIZE = 'MEDIUM' RESOURCE_CONSTRAINT = 'MEMORY_1X'
     - ALTER WAREHOUSE "WH" RESUME IF SUSPENDED
-- case: a suspended warehouse changes its type at once and stays suspended
+- case: suspended warehouse changes type without being resumed
   spec: {name: WH}
   tracked: [warehouseType]
   show: {type: SNOWPARK-OPTIMIZED, size: Medium, state: SUSPENDED}
   update: [ALTER WAREHOUSE "WH" SET WAREHOUSE_TYPE = 'STANDARD']
-- case: the constraint column of a standard warehouse speaks of its generation
+- case: resource_constraint column is ignored for a standard warehouse
   spec: {name: WH, generation: '2'}
   tracked: [generation]
   show: {type: STANDARD, resource_constraint: STANDARD_GEN_2, generation: '2'}
   update: []
-- case: parameters are compared by SHOW PARAMETERS
+- case: parameters are compared with SHOW PARAMETERS
   spec: {name: WH, maxConcurrencyLevel: 4, statementTimeoutInSeconds: 60}
   tracked: [maxConcurrencyLevel, statementTimeoutInSeconds, statementQueuedTimeoutInSeconds]
   show: {}
@@ -95,17 +95,17 @@
   tracked: [warehouseType, tables]
   show: {type: INTERACTIVE, tables: 'DB.S.B, DB.S.C'}
   update: [ALTER WAREHOUSE "IW" ADD TABLES ("DB"."S"."A"), ALTER WAREHOUSE "IW" DROP TABLES ("DB"."S"."C")]
-- case: no change leads to an interactive warehouse
+- case: change to INTERACTIVE requires recreation
   spec: {name: WH, warehouseType: INTERACTIVE}
   tracked: [warehouseType]
   show: {type: STANDARD}
   recreate: [warehouseType]
-- case: nor away from one, also when the type is removed
+- case: change from INTERACTIVE requires recreation even if the type is removed
   spec: {name: WH}
   tracked: [warehouseType]
   show: {type: INTERACTIVE}
   recreate: [warehouseType]
-- case: an adaptive warehouse changes its type without being suspended, which it can't be
+- case: adaptive warehouse changes type without SUSPEND
   spec: {name: WH, warehouseType: STANDARD}
   tracked: [warehouseType]
   show: {type: ADAPTIVE, size: null, state: ENABLED}

@@ -110,7 +110,7 @@ async def test_referenced_name_is_validated_like_literal_name(env: PropertyEnvir
     env.reset()
     assert not await env.apply(Key("User", NAMESPACE, "u"), {"name": "A, B"})
     problem = await _apply(env, "ResourceMonitor", {"notifyUserRefs": [{"name": "u"}]})
-    assert problem.startswith("ValidationFailed: spec.notifyUserRefs[0]: 'A, B' has a comma")
+    assert problem.startswith("ValidationFailed: spec.notifyUserRefs[0]: user name 'A, B' contains a comma")
 
 
 ALERT = {**IN_SCHEMA, "schedule": "5 MINUTE", "condition": "SELECT 1", "action": "SELECT 2"}
@@ -166,7 +166,7 @@ async def test_tag_association_waits_for_referenced_function_and_uses_its_signat
 async def test_tag_association_rejects_reference_of_other_type(env: PropertyEnvironment) -> None:
     env.reset()
     fields = {"objectType": "USER", "objectRef": {"kind": "Warehouse", "name": "twin"}}
-    assert "set objectType to WAREHOUSE" in await _apply(env, "TagAssociation", fields)
+    assert "requires objectType WAREHOUSE" in await _apply(env, "TagAssociation", fields)
     assert not env.written
 
 
@@ -174,5 +174,5 @@ async def test_public_role_cannot_be_assigned_through_reference(env: PropertyEnv
     env.reset()
     await env.apply(Key("AccountRole", NAMESPACE, "p"), {"name": "PUBLIC", "managementPolicies": {"observeOnly": True}})
     spec = {"roleRef": {"name": "p"}, "toUser": "LOADER"}
-    assert "everybody has PUBLIC" in await env.apply(Key("AccountRoleAssignment", NAMESPACE, "x"), spec)
+    assert "PUBLIC is granted to all users" in await env.apply(Key("AccountRoleAssignment", NAMESPACE, "x"), spec)
     assert not env.written

@@ -47,7 +47,7 @@ async def test_allow_lists_apply_to_referenced_object(env: PropertyEnvironment, 
 @pytest.mark.parametrize(("kind", "spec"), [*_grants(objectType="VIEW")[:-1], _grants(objectType="USER")[-1]])
 async def test_reference_to_other_object_type_is_rejected(env: PropertyEnvironment, kind: str, spec: SpecTree) -> None:
     env.reset()
-    assert "set objectType to " in await env.apply(Key(kind, NAMESPACE, "x"), spec)
+    assert "requires objectType " in await env.apply(Key(kind, NAMESPACE, "x"), spec)
     assert not env.written
 
 

@@ -64,7 +64,7 @@ async def test_sensitive_export_to_config_map_is_denied(env: AdmissionEnv) -> No
     bad = {**EXPORT, "from": source}
     result = await submit(env, "x", bad)
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
-    assert "is sensitive: set spec.to.kind to Secret" in result.message
+    assert "is sensitive; set spec.to.kind to Secret" in result.message
     # An error that the old spec already had is only a warning.
     result = await submit(env, "x", {**bad, "refreshInterval": "5m"}, bad)
     assert result.outcome is Outcome.ALLOWED
@@ -116,4 +116,4 @@ async def test_statement_respects_provider_allowlists(env: AdmissionEnv) -> None
 
 async def test_creating_object_of_managed_kind_warns(env: AdmissionEnv) -> None:
     (warning,) = (await submit_statement(env, "CREATE DATABASE d")).warnings
-    assert "makes what a Database stands for" in warning
+    assert "creates an object that kind Database can manage" in warning

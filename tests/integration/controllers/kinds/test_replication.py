@@ -18,7 +18,7 @@ def test_promoted_replica_is_not_dropped_until_demoted(tenant: Tenant, name: str
     tenant.emulator.sql(f"ALTER DATABASE {name} PRIMARY")
     tenant.delete("secondarydatabase", "replica")
     (message,) = tenant.wait_for_reason("secondarydatabase", "replica", "DeleteBlocked", "DeleteBlocked")
-    assert "was promoted and is a primary database now" in message
+    assert "was promoted to a primary database" in message
     assert "intent" not in tenant.claims(name)[0]
     assert tenant.emulator.exists("DATABASE", name)
     tenant.emulator.sql(f"ALTER DATABASE {name} PRIMARY", account=FAILOVER_ACCOUNT)

@@ -171,7 +171,7 @@ def test_policies_are_attached_corrected_and_detached(orders: OrdersTable) -> No
         ({"columns": [{**ID, "default": "1", "identity": {}}]}, "at most one of default"),
         ({"columns": [{**ID, "identity": {"increment": 0}}]}, "increment must not be 0"),
         ({"columns": [{**ID, "maskingPolicy": {}}]}, "exactly one of policy and policyRef"),
-        ({"transient": True, "dataRetentionTimeInDays": 2}, "keeps at most 1 day"),
+        ({"transient": True, "dataRetentionTimeInDays": 2}, "must be 0 or 1 for a transient object"),
         ({"constraints": [KEY, {**KEY, "name": "L"}]}, "at most one primary key"),
         ({"constraints": [{**KEY, "type": "ForeignKey"}]}, "foreignKey is required for type ForeignKey"),
         ({"constraints": [{**KEY, "foreignKey": {"table": "D.S.T", "columns": ["A"]}}]}, "otherwise forbidden"),

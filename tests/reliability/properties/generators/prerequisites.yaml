@@ -210,7 +210,7 @@ unobserved:
 
 # Statements that an administrator runs if a condition contains the given text.
 remedies:
-  can't have the share before it has a database: GRANT USAGE ON DATABASE SALES TO SHARE {name}
+  cannot be added until the share has a database: GRANT USAGE ON DATABASE SALES TO SHARE {name}
 
 # Allowed differences between an altered object and a new object with the same spec.
 differences:
@@ -242,7 +242,7 @@ differences:
   # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
   # The new object has no database.
-  - ^Share.accounts is frozenset\(\), in a new object can't have
+  - ^Share.accounts is frozenset\(\), in a new object cannot be added
 
 # Expected rejections of valid specs, by cause. Each pattern is searched for in `<Kind> <reason>: <message> in <spec>`.
 # A rejection ends the lifecycle, which is then not counted.

@@ -9,10 +9,10 @@ from release.generate.kind_reference import page
 
 
 def test_subfields_of_unsupported_field_are_omitted() -> None:
-    text = page(next(each for each in RESOURCES if each.kind == "SQLStatement"), None)
-    assert "| `observeExpect[].column` (required) |" in text
-    assert "| `secretParameters` | list of object |  | Not supported: " in text
-    assert "`secretParameters[]." not in text
+    text = page(next(each for each in RESOURCES if each.kind == "Task"), None)
+    assert "| `warehouseRef.name` (required) |" in text
+    assert "| `errorIntegrationRef` | object |  | Not supported: " in text
+    assert "`errorIntegrationRef." not in text
 
 
 @pytest.mark.parametrize(

@@ -71,12 +71,13 @@ def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
     assert "errorIntegrationRef" in spec["properties"]
     (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.errorIntegrationRef)")
     assert rule["fieldPath"] == ".errorIntegrationRef"
-    assert rule["message"].startswith("NotSupported: this release has no kind QueueNotificationIntegration")
+    assert rule["message"].startswith("NotSupported: kind QueueNotificationIntegration is not available")
 
 
 def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
-    assert fields["tags"]["description"].startswith("Not supported: ")
+    task_fields = _schema(KINDS["Task"].resource)["properties"]["spec"]["properties"]
+    assert task_fields["errorIntegrationRef"]["description"].startswith("Not supported: ")
     assert fields["name"]["description"].endswith("Immutable.")
     force_new_note = "the freehold.dev/force-new annotation, which drops and recreates the object."
     assert fields["transient"]["description"].endswith(f"Changing it requires {force_new_note}")

@@ -356,5 +356,5 @@ def test_creating_object_of_managed_kind_warns() -> None:
     (warning,) = CUSTOM_KINDS["SQLStatement"].warnings(
         SQLStatementSpec(execute="CREATE OR REPLACE TRANSIENT DATABASE d")
     )
-    assert "makes what a Database stands for" in warning
+    assert "creates an object that kind Database can manage" in warning
     assert CUSTOM_KINDS["SQLStatement"].warnings(SQLStatementSpec(execute=INSERT)) == ()

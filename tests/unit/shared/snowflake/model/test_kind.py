@@ -156,7 +156,7 @@ def test_inconsistent_declaration_is_rejected(kind: Kind, changes: dict[str, Any
 
 
 def test_prerequisite_must_name_a_registered_kind() -> None:
-    with pytest.raises(InvalidKind, match=r"kind Feed: prerequisite\.kind: there is no kind 'Tabel'"):
+    with pytest.raises(InvalidKind, match=r"kind Feed: prerequisite\.kind: unknown kind 'Tabel'"):
         check_prerequisites({**KINDS, "Feed": replace(FEED, prerequisite=PREREQUISITE)})
 
 

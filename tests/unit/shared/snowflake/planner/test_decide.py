@@ -609,7 +609,7 @@ def test_not_visible_message_includes_required_grant(deleting: bool) -> None:
 
 @pytest.mark.parametrize(
     ("origin", "message"),
-    [("ORG.A.S", None), ("", "doesn't tell its share so far"), ("<revoked>", "has withdrawn the share")],
+    [("ORG.A.S", None), ("", "does not report its share"), ("<revoked>", "the share was revoked")],
 )
 def test_shared_database_is_not_ready_without_its_share(origin: str, message: str | None) -> None:
     decision = decide(reconcile_input("SharedDatabase", {"from_share": "ORG.A.S"}, CREATED), observed(origin=origin))

@@ -131,7 +131,7 @@ async def test_private_key_is_never_sent() -> None:
     env = user_env(rsaPublicKey={"name": "s", "key": "k"}, password=None)
     env.secrets["s"] = ("uid", {"k": "-----BEGIN PRIVATE KEY-----\nMIIBAAIB\n-----END PRIVATE KEY-----"})
     await reconcile_once(env)
-    assert "Secret s, key k: the value is not" in env.conditions["ReferencesResolved"]["message"]
+    assert "Secret s, key k: the value is not a" in env.conditions["ReferencesResolved"]["message"]
     assert not env.snowflake.texts
 
 

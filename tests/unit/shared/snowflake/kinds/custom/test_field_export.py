@@ -87,7 +87,7 @@ def test_show_output_without_sensitive_columns_can_be_exported() -> None:
 
 @pytest.mark.parametrize("path", [".spec.name", "status.x", ".status.", ".status.a..b", ".status.a[0]", ""])
 def test_path_must_point_into_status(path: str) -> None:
-    with pytest.raises(ValueError, match="no path into a status"):
+    with pytest.raises(ValueError, match="invalid status path"):
         field_export.parse_status_path(path)
 
 
@@ -128,11 +128,11 @@ def test_sensitive_field_is_exported_only_to_secret(monkeypatch: pytest.MonkeyPa
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "Secret")) == ()
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
     (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "ConfigMap"))
-    assert error == ("spec.from.path: .status.showOutput.url of a Login is sensitive: set spec.to.kind to Secret")
+    assert error == ("spec.from.path: .status.showOutput.url of a Login is sensitive; set spec.to.kind to Secret")
     (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput", "ConfigMap"))
     assert "shows .status.showOutput.email, which is sensitive" in error
     (error,) = FIELD_EXPORT.validate(_spec("SQLStatement", ".status.x", "Secret"))
-    assert "this release has no kind SQLStatement" in error
+    assert "cannot export from kind SQLStatement" in error
 
 
 def test_claim_identity_is_target_key_regardless_of_source() -> None:

@@ -72,4 +72,4 @@ def test_drop_is_vetoed_without_detail_queries() -> None:
 def test_name_that_differs_from_primary_produces_warning() -> None:
     for name, warned in (("DB", False), ("COPY", True)):
         spec = SECONDARY.spec.model_validate({"name": name, "asReplicaOf": "ORG.ACC1.DB"})
-        assert any("won't find" in each for each in SECONDARY.warnings(spec)) is warned
+        assert any("differs from the primary's name" in each for each in SECONDARY.warnings(spec)) is warned

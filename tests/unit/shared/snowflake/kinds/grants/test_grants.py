@@ -220,7 +220,7 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
             },
             "MONITOR USAGE cannot be granted on TABLE; use one of APPLYBUDGET, DELETE",
         ),
-        ({**ON_DATABASE, "privileges": ["REFERENCE_USAGE"]}, "goes to shares alone"),
+        ({**ON_DATABASE, "privileges": ["REFERENCE_USAGE"]}, "can only be granted to a share"),
         ({**ON_DATABASE, "privileges": ["IMPORTED PRIVILEGES"], "withGrantOption": True}, "withGrantOption"),
         (
             {**ON_DATABASE, "privileges": ["MONITOR", "IMPORTED PRIVILEGES"]},
@@ -316,12 +316,12 @@ def test_row_matches_share_grant_only_if_all_parts_match(binding: Binding, row: 
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [
-        ({"onDatabase": "D", "privileges": ["REFERENCE_USAGE"]}, "no row of REFERENCE_USAGE"),
+        ({"onDatabase": "D", "privileges": ["REFERENCE_USAGE"]}, "cannot observe or revoke REFERENCE_USAGE"),
         ({"onDatabase": "D", "privileges": ["USAGE", "SELECT"]}, "privileges[1]: SELECT on a database"),
-        ({"onSchema": "D.S", "privileges": ["SELECT"]}, "but USAGE can"),
-        ({"onTable": "D.S.T", "privileges": ["INSERT"]}, "but SELECT and EVOLVE SCHEMA can"),
-        ({"onTag": "D.S.T", "privileges": ["APPLY"]}, "but READ can"),
-        ({"onFunction": "D.S.F()", "privileges": ["SELECT"]}, "but USAGE can"),
+        ({"onSchema": "D.S", "privileges": ["SELECT"]}, "supported: USAGE"),
+        ({"onTable": "D.S.T", "privileges": ["INSERT"]}, "supported: SELECT and EVOLVE SCHEMA"),
+        ({"onTag": "D.S.T", "privileges": ["APPLY"]}, "supported: READ"),
+        ({"onFunction": "D.S.F()", "privileges": ["SELECT"]}, "supported: USAGE"),
     ],
 )
 def test_privilege_that_cannot_be_shared_is_rejected(spec: dict[str, Any], expected: str) -> None:
@@ -346,7 +346,7 @@ def test_inherited_grants_have_no_grant_option(option: bool) -> None:
         "onSchemaObject": {"inherited": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
     }
     (error,) = KIND.validate(KIND.spec.model_validate({"accountRole": "R", **spec}))
-    assert error.startswith("spec.withGrantOption: an inherited grant")
+    assert error.startswith("spec.withGrantOption: inherited grants do not")
 
 
 # Source: GrantAllPrivilegesTest in mlorek/frostlake.
@@ -377,7 +377,7 @@ def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     single = binding_names("GrantPrivilegesToAccountRole", {"accountRole": "R", "privileges": ["MONITOR"], **on_task})
     assert set(single) < set(binding_names("GrantPrivilegesToAccountRole", spec))
     (warning,) = KIND.warnings(KIND.spec.model_validate(spec))
-    assert "each privilege granted by itself" in warning
+    assert "grants each privilege separately" in warning
 
 
 @pytest.mark.parametrize(
@@ -516,7 +516,7 @@ def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dic
     for kind, fields in ((KIND, spec), (KINDS["GrantOwnership"], {"accountRole": "R", "future": future})):
         warnings = [each for each in kind.warnings(kind.spec.model_validate(fields)) if "has no effect" in each]
         assert bool(warnings) is warned
-        assert not warned or "future grants of its own on tables" in warnings[0]
+        assert not warned or "their own future grants on tables" in warnings[0]
 
 
 @pytest.mark.parametrize(

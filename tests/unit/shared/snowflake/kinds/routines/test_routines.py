@@ -169,12 +169,12 @@ ERROR_CASES = [
     (
         PYTHON,
         {"imports": ["s3://a/b"], "handler": "h", "runtimeVersion": "3.12"},
-        "spec.imports[0]: not a file on a stage",
+        "spec.imports[0]: invalid staged file",
     ),
     (
         PYTHON,
         {"secrets": [{"variableName": "a", "secretName": "S"}] * 2, "handler": "h", "runtimeVersion": "3.12"},
-        "spec.secrets[1].variableName: a is another secret's name, too",
+        "spec.secrets[1].variableName: duplicate variable name a",
     ),
 ]
 

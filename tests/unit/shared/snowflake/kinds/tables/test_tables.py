@@ -94,7 +94,7 @@ def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str
         (
             [column_a(maskingPolicy={**POLICY, "using": ["B"]})],
             {},
-            "spec.columns[0].maskingPolicy.using: the first column",
+            "spec.columns[0].maskingPolicy.using: must start with the masked column",
         ),
         ([column_a(previousName="A")], {}, "spec.columns[0].previousName: A is already used as a name"),
         ([column_a()], {"clusterBy": ["A; DROP"]}, "spec.clusterBy[0]: unexpected semicolon on line 1"),

@@ -237,13 +237,13 @@ spec:
                 ? 1 : 0) == 1'
               message: exactly one of toRole, toRoleRef, toUser and toUserRef must be set
             - rule: '!has(self.roleName) || !has(self.toRole) || self.roleName != self.toRole'
-              message: a role can't be granted to itself
+              message: a role cannot be granted to itself
               fieldPath: .toRole
             - rule: '!has(self.roleName) || self.roleName != ''PUBLIC'''
-              message: everybody has PUBLIC without a grant
+              message: PUBLIC is granted to all users and roles automatically
               fieldPath: .roleName
             - rule: '!has(self.withGrantOption) || has(self.toRole) || has(self.toRoleRef)'
-              message: 'users can''t pass roles on: remove withGrantOption'
+              message: withGrantOption is not supported for a user; remove the field
               fieldPath: .withGrantOption
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

@@ -156,27 +156,18 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the role.
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the role, as a map
-                  from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
             x-kubernetes-validations:
             - rule: '!(self.name in [''ACCOUNTADMIN'', ''ORGADMIN'', ''GLOBALORGADMIN'', ''SECURITYADMIN'', ''USERADMIN'',
                 ''SYSADMIN'', ''PUBLIC''])'
-              message: ACCOUNTADMIN, ORGADMIN, GLOBALORGADMIN, SECURITYADMIN, USERADMIN, SYSADMIN, PUBLIC are Snowflake's
-                own roles and are neither made nor dropped
+              message: 'name must not be a system-defined role: ACCOUNTADMIN, ORGADMIN, GLOBALORGADMIN, SECURITYADMIN, USERADMIN,
+                SYSADMIN, PUBLIC'
               fieldPath: .name
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

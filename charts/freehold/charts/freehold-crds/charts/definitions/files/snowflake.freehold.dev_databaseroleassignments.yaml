@@ -264,7 +264,7 @@ spec:
               message: exactly one of toRole, toRoleRef, toDatabaseRole, toDatabaseRoleRef, toShare and toShareRef must be
                 set
             - rule: '!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))'
-              message: 'shares can''t pass roles on: remove withGrantOption'
+              message: withGrantOption is not supported for a share; remove the field
               fieldPath: .withGrantOption
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

@@ -188,12 +188,6 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the role.
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the role, as a map
-                  from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -209,9 +203,6 @@ spec:
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
               message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

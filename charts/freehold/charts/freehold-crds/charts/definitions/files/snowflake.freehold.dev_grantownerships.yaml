@@ -380,7 +380,7 @@ spec:
                   rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0)
                     + (has(self.inSchemaRef) ? 1 : 0) == 1'
                 - fieldPath: .objectTypePlural
-                  message: 'schemas lie in a database: set inDatabase or inDatabaseRef'
+                  message: objectTypePlural SCHEMAS requires inDatabase or inDatabaseRef
                   rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))
                 - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
                   message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
@@ -500,7 +500,7 @@ spec:
                   rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0)
                     + (has(self.inSchemaRef) ? 1 : 0) == 1'
                 - fieldPath: .objectTypePlural
-                  message: 'schemas lie in a database: set inDatabase or inDatabaseRef'
+                  message: objectTypePlural SCHEMAS requires inDatabase or inDatabaseRef
                   rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))
                 - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
                   message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
@@ -575,32 +575,32 @@ spec:
             - rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
               message: at most one of objectName and objectRef may be set
             - rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))
-              message: objectType goes with objectName or objectRef
+              message: objectType must be set together with objectName or objectRef
               fieldPath: .objectName
             - rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 :
                 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'
               message: exactly one of accountRole, accountRoleRef, databaseRole and databaseRoleRef must be set
             - rule: '!has(self.future) || !has(self.accountRole) || (has(oldSelf.accountRole) && self.accountRole == oldSelf.accountRole)'
-              message: 'the owner of objects to come can''t be changed: delete the resource, and apply it with the other role'
+              message: the owner of future objects is immutable; delete the resource and recreate it with the other role
               fieldPath: .accountRole
             - rule: '!has(self.future) || !has(self.accountRoleRef) || (has(oldSelf.accountRoleRef) && self.accountRoleRef
                 == oldSelf.accountRoleRef)'
-              message: 'the owner of objects to come can''t be changed: delete the resource, and apply it with the other role'
+              message: the owner of future objects is immutable; delete the resource and recreate it with the other role
               fieldPath: .accountRoleRef
             - rule: '!has(self.future) || !has(self.databaseRole) || (has(oldSelf.databaseRole) && self.databaseRole == oldSelf.databaseRole)'
-              message: 'the owner of objects to come can''t be changed: delete the resource, and apply it with the other role'
+              message: the owner of future objects is immutable; delete the resource and recreate it with the other role
               fieldPath: .databaseRole
             - rule: '!has(self.future) || !has(self.databaseRoleRef) || (has(oldSelf.databaseRoleRef) && self.databaseRoleRef
                 == oldSelf.databaseRoleRef)'
-              message: 'the owner of objects to come can''t be changed: delete the resource, and apply it with the other role'
+              message: the owner of future objects is immutable; delete the resource and recreate it with the other role
               fieldPath: .databaseRoleRef
             - rule: (!has(self.currentGrantsBehavior)) || (!has(self.future))
-              message: 'nothing is granted on objects to come: leave it out'
+              message: currentGrantsBehavior cannot be combined with future
               fieldPath: .currentGrantsBehavior
             - rule: '!has(self.objectType) || !(self.objectType in [''COMPUTE POOL'', ''DATABASE'', ''EXTERNAL VOLUME'', ''FAILOVER
                 GROUP'', ''INTEGRATION'', ''NETWORK POLICY'', ''REPLICATION GROUP'', ''RESOURCE MONITOR'', ''ROLE'', ''SNOWFLAKE
                 INTELLIGENCE'', ''USER'', ''WAREHOUSE'']) || (has(self.accountRole) || has(self.accountRoleRef))'
-              message: 'database roles own only what is in their database: name an account role'
+              message: a database role cannot own an account-level object; use accountRole or accountRoleRef
               fieldPath: .objectType
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

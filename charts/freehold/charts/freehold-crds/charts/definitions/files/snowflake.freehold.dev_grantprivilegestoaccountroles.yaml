@@ -470,7 +470,7 @@ spec:
                     type: object
                   all:
                     description: Selects all existing objects of a type. Each object gets a separate grant, and new objects
-                      get theirs at the next resync. Grants that others made on these objects are not taken over.
+                      get theirs at the next resync. Existing grants that Freehold did not create are not adopted.
                     properties:
                       objectTypePlural:
                         description: Type of the objects, in plural form, such as TABLES.
@@ -822,7 +822,7 @@ spec:
                       rule: '(has(self.inAccount) ? 1 : 0) + (has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1
                         : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                     - fieldPath: .inAccount
-                      message: inAccount is true or left out
+                      message: inAccount must be true or unset
                       rule: '!has(self.inAccount) || self.inAccount'
                     - rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)
                       message: inDatabaseRef is immutable and cannot be added or removed; to change it, create a new resource
@@ -838,7 +838,7 @@ spec:
                 - message: at most one of objectName and objectRef may be set
                   rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'
                 - fieldPath: .objectName
-                  message: objectType goes with objectName or objectRef
+                  message: objectType must be set together with objectName or objectRef
                   rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))
                 - rule: self == oldSelf
                   message: onSchemaObject is immutable; to change it, create a new resource
@@ -847,7 +847,7 @@ spec:
             - rule: '(has(self.privileges) ? 1 : 0) + (has(self.allPrivileges) ? 1 : 0) == 1'
               message: exactly one of privileges and allPrivileges must be set
             - rule: '!has(self.allPrivileges) || self.allPrivileges'
-              message: allPrivileges is true or left out
+              message: allPrivileges must be true or unset
               fieldPath: .allPrivileges
             - rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) == 1'
               message: exactly one of accountRole and accountRoleRef must be set
@@ -855,7 +855,7 @@ spec:
                 (has(self.onSchemaObject) ? 1 : 0) == 1'
               message: exactly one of onAccount, onAccountObject, onSchema and onSchemaObject must be set
             - rule: '!has(self.onAccount) || self.onAccount'
-              message: onAccount is true or left out
+              message: onAccount must be true or unset
               fieldPath: .onAccount
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

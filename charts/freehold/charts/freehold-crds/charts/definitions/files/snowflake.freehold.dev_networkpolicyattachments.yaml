@@ -214,10 +214,10 @@ spec:
             - rule: '(has(self.policyName) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
               message: exactly one of policyName and policyRef must be set
             - rule: (self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))
-              message: a USER needs targetName or targetRef, the ACCOUNT has neither
+              message: targetName or targetRef is required for targetType USER and not allowed for ACCOUNT
               fieldPath: .targetName
-            - rule: '!has(self.targetName) || !has(self.targetRef)'
-              message: set at most one of targetName and targetRef
+            - rule: '(has(self.targetName) ? 1 : 0) + (has(self.targetRef) ? 1 : 0) <= 1'
+              message: at most one of targetName and targetRef may be set
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole

@@ -265,28 +265,28 @@ spec:
             - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
               message: exactly one of schemaRef and schemaName must be set
             - rule: self.type != 'IPV4' || self.mode in ['INGRESS', 'POSTGRES_INGRESS', 'POSTGRES_EGRESS']
-              message: a rule of type IPV4 has mode INGRESS or POSTGRES_INGRESS or POSTGRES_EGRESS
+              message: type IPV4 requires mode INGRESS or POSTGRES_INGRESS or POSTGRES_EGRESS
               fieldPath: .mode
             - rule: self.type != 'IPV6' || self.mode in ['INGRESS']
-              message: a rule of type IPV6 has mode INGRESS
+              message: type IPV6 requires mode INGRESS
               fieldPath: .mode
             - rule: self.type != 'AWSVPCEID' || self.mode in ['INGRESS', 'INTERNAL_STAGE', 'SNOWFLAKE_MANAGED_STORAGE_VOLUME']
-              message: a rule of type AWSVPCEID has mode INGRESS or INTERNAL_STAGE or SNOWFLAKE_MANAGED_STORAGE_VOLUME
+              message: type AWSVPCEID requires mode INGRESS or INTERNAL_STAGE or SNOWFLAKE_MANAGED_STORAGE_VOLUME
               fieldPath: .mode
             - rule: self.type != 'AZURELINKID' || self.mode in ['INGRESS']
-              message: a rule of type AZURELINKID has mode INGRESS
+              message: type AZURELINKID requires mode INGRESS
               fieldPath: .mode
             - rule: self.type != 'GCPPSCID' || self.mode in ['INGRESS']
-              message: a rule of type GCPPSCID has mode INGRESS
+              message: type GCPPSCID requires mode INGRESS
               fieldPath: .mode
             - rule: self.type != 'HOST_PORT' || self.mode in ['EGRESS']
-              message: a rule of type HOST_PORT has mode EGRESS
+              message: type HOST_PORT requires mode EGRESS
               fieldPath: .mode
             - rule: self.type != 'PRIVATE_HOST_PORT' || self.mode in ['EGRESS']
-              message: a rule of type PRIVATE_HOST_PORT has mode EGRESS
+              message: type PRIVATE_HOST_PORT requires mode EGRESS
               fieldPath: .mode
             - rule: self.type != 'COMPUTE_POOL' || self.mode in ['INGRESS']
-              message: a rule of type COMPUTE_POOL has mode INGRESS
+              message: type COMPUTE_POOL requires mode INGRESS
               fieldPath: .mode
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

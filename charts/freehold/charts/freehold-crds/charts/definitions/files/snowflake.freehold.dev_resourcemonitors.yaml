@@ -241,7 +241,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - rule: has(self.frequency) == has(self.startTimestamp)
-              message: set frequency and startTimestamp together, or neither
+              message: frequency and startTimestamp must be set together
             - rule: '!has(self.startTimestamp) || !has(self.endTimestamp) || self.startTimestamp == ''IMMEDIATELY'' || self.startTimestamp
                 < self.endTimestamp'
               message: endTimestamp must be later than startTimestamp
@@ -249,19 +249,19 @@ spec:
             - rule: '(has(self.notifyUsers) ? 1 : 0) + (has(self.notifyUserRefs) ? 1 : 0) <= 1'
               message: at most one of notifyUsers and notifyUserRefs may be set
             - rule: (!has(self.triggers)) || (has(self.creditQuota))
-              message: 'triggers are percentages of creditQuota: set it, too'
+              message: triggers requires creditQuota
               fieldPath: .triggers
             - rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''NOTIFY'').size() <= 5'
-              message: triggers holds NOTIFY at most 5 times
+              message: triggers must have at most 5 NOTIFY triggers
               fieldPath: .triggers
             - rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''SUSPEND'').size() <= 1'
-              message: triggers holds SUSPEND at most once
+              message: triggers must have at most 1 SUSPEND trigger
               fieldPath: .triggers
             - rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''SUSPEND_IMMEDIATE'').size() <= 1'
-              message: triggers holds SUSPEND_IMMEDIATE at most once
+              message: triggers must have at most 1 SUSPEND_IMMEDIATE trigger
               fieldPath: .triggers
             - rule: '!has(self.triggers) || self.triggers.all(each, self.triggers.exists_one(other, other == each))'
-              message: triggers names one threshold for an action twice
+              message: triggers must not contain duplicates
               fieldPath: .triggers
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

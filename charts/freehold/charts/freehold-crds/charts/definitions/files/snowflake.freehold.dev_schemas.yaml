@@ -163,23 +163,6 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Default external volume for Iceberg tables.
-              externalVolumeRef:
-                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. Reference
-                  to an ExternalVolume resource. Alternative to externalVolume.'
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               catalog:
                 maxLength: 255
                 minLength: 1
@@ -352,12 +335,6 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the schema.
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the schema, as a
-                  map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -367,27 +344,19 @@ spec:
             - rule: self.name != 'INFORMATION_SCHEMA'
               message: INFORMATION_SCHEMA is reserved by Snowflake
               fieldPath: .name
-            - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
-              message: at most one of externalVolume and externalVolumeRef may be set
             - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
                 <= 1'
-              message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
+              message: dataRetentionTimeInDays must be 0 or 1 for a transient object
               fieldPath: .dataRetentionTimeInDays
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.externalVolumeRef)'
-              message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'
-              fieldPath: .externalVolumeRef
             - rule: has(self.databaseName) == has(oldSelf.databaseName)
               message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseName
             - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
               message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .databaseRef
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

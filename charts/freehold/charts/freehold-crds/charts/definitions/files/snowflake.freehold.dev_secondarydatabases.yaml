@@ -166,23 +166,6 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Default external volume for Iceberg tables.
-              externalVolumeRef:
-                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. Reference
-                  to an ExternalVolume resource. Alternative to externalVolume.'
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               catalog:
                 maxLength: 255
                 minLength: 1
@@ -338,18 +321,13 @@ spec:
             - asReplicaOf
             type: object
             x-kubernetes-validations:
-            - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
-              message: at most one of externalVolume and externalVolumeRef may be set
             - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
                 <= 1'
-              message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
+              message: dataRetentionTimeInDays must be 0 or 1 for a transient object
               fieldPath: .dataRetentionTimeInDays
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.externalVolumeRef)'
-              message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'
-              fieldPath: .externalVolumeRef
           status:
             description: Most recently observed state of the object.
             properties:

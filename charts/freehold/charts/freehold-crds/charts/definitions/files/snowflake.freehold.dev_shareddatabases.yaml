@@ -146,39 +146,12 @@ spec:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
-              dataRetentionTimeInDays:
-                type: integer
-                description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  on a shared database.'
-                format: int64
-              maxDataExtensionTimeInDays:
-                type: integer
-                description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  on a shared database.'
-                format: int64
               externalVolume:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 description: Default external volume for Iceberg tables.
-              externalVolumeRef:
-                description: 'Not supported: this release has no kind ExternalVolume; use externalVolume with a name. Reference
-                  to an ExternalVolume resource. Alternative to externalVolume.'
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               catalog:
                 maxLength: 255
                 minLength: 1
@@ -234,13 +207,6 @@ spec:
                 - 'OFF'
                 type: string
                 description: Minimum severity of the events to log.
-              metricLevel:
-                enum:
-                - ALL
-                - NONE
-                type: string
-                description: 'Not supported: it has no effect on what belongs to another account: leave it out. Has no effect
-                  on a shared database.'
               traceLevel:
                 enum:
                 - ALWAYS
@@ -327,12 +293,6 @@ spec:
                 maxLength: 1000000
                 type: string
                 description: Comment on the database.
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the database, as
-                  a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -342,24 +302,9 @@ spec:
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.dataRetentionTimeInDays)'
-              message: 'NotSupported: it has no effect on what belongs to another account: leave it out'
-              fieldPath: .dataRetentionTimeInDays
-            - rule: '!has(self.maxDataExtensionTimeInDays)'
-              message: 'NotSupported: it has no effect on what belongs to another account: leave it out'
-              fieldPath: .maxDataExtensionTimeInDays
-            - rule: '!has(self.externalVolumeRef)'
-              message: 'NotSupported: this release has no kind ExternalVolume; use externalVolume with a name'
-              fieldPath: .externalVolumeRef
-            - rule: '!has(self.metricLevel)'
-              message: 'NotSupported: it has no effect on what belongs to another account: leave it out'
-              fieldPath: .metricLevel
             - rule: has(self.fromListing) == has(oldSelf.fromListing)
               message: fromListing is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .fromListing
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -174,25 +174,16 @@ spec:
                 type: boolean
                 description: Set to false to let a Business Critical account share with accounts on a lower edition. This
                   requires the OVERRIDE SHARE RESTRICTIONS privilege.
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the share, as a map
-                  from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
             x-kubernetes-validations:
             - rule: (!has(self.shareRestrictions)) || (has(self.accounts))
-              message: 'shareRestrictions is about accounts: add these'
+              message: shareRestrictions requires accounts
               fieldPath: .shareRestrictions
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

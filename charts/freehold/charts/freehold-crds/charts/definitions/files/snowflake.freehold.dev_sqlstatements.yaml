@@ -192,8 +192,7 @@ spec:
                   is only reported.
               idempotent:
                 description: Declares that the statements are safe to run more than once. Freehold then reruns them if their
-                  outcome is unknown, and reruns them if their effect disappears even when missingPolicy does not ask for
-                  it.
+                  outcome is unknown or their effect disappears, even if missingPolicy does not request it.
                 type: boolean
                 default: false
               dangerousAllowDestructive:
@@ -230,50 +229,25 @@ spec:
                 description: Timeout of each statement, in seconds. Defaults to the installation's statement timeout, which
                   is 60 by default. Use a Task for long-running work.
                 format: int64
-              secretParameters:
-                items:
-                  description: A value from a Secret.
-                  properties:
-                    name:
-                      description: Name of the Secret.
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                    key:
-                      description: Key in the Secret.
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                  required:
-                  - name
-                  - key
-                  type: object
-                type: array
-                description: 'Not supported: Snowflake tells the values of bind variables to all who log in as the same user
-                  (BIND_VALUES): leave it out, and send what holds a secret by hand. Values from Secrets to bind in the statements.'
             required:
             - execute
             type: object
             x-kubernetes-validations:
             - rule: '!has(self.observeExpect) || has(self.observe)'
-              message: observeExpect needs observe
+              message: observeExpect requires observe
               fieldPath: .observeExpect
             - rule: '!has(self.update) || has(self.observe)'
-              message: update needs observe, to tell when to run it
+              message: update requires observe
               fieldPath: .update
             - rule: '!has(self.context) || !has(self.context.schema) || has(self.context.database)'
-              message: context.schema needs context.database
+              message: context.schema requires context.database
               fieldPath: .context
             - rule: '!self.managementPolicies.observeOnly || has(self.observe)'
-              message: managementPolicies.observeOnly needs observe
+              message: managementPolicies.observeOnly requires observe
               fieldPath: .observe
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.secretParameters)'
-              message: 'NotSupported: Snowflake tells the values of bind variables to all who log in as the same user (BIND_VALUES):
-                leave it out, and send what holds a secret by hand'
-              fieldPath: .secretParameters
           status:
             description: Execution state. The statements and their results are never reported.
             properties:

@@ -166,8 +166,8 @@ spec:
                 default: S3
               storageAWSRoleARN:
                 description: ARN of the IAM role that can access the buckets, such as arn:aws:iam::001234567890:role/snowflake.
-                  The role must trust the IAM user in status.outputs. This also applies after a change of role, or stages
-                  fail when used.
+                  The role must trust the IAM user in status.outputs. Otherwise stages fail when used, also after a change
+                  of role.
                 maxLength: 2048
                 minLength: 1
                 pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
@@ -223,15 +223,15 @@ spec:
             x-kubernetes-validations:
             - rule: '!has(self.storageAllowedLocations) || self.storageAllowedLocations.all(each, each == ''*'' || each.startsWith(self.storageProvider
                 == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'
-              message: a location begins with s3://, with s3gov:// for S3GOV, and with s3china:// for S3CHINA
+              message: locations must start with s3:// for S3, s3gov:// for S3GOV or s3china:// for S3CHINA
               fieldPath: .storageAllowedLocations
             - rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each != ''*'' && (each ==
                 ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA''
                 ? ''s3china://'' : ''s3://'')))'
-              message: a location begins with s3://, with s3gov:// for S3GOV, and with s3china:// for S3CHINA
+              message: locations must start with s3:// for S3, s3gov:// for S3GOV or s3china:// for S3CHINA
               fieldPath: .storageBlockedLocations
             - rule: '!(''*'' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1'
-              message: '* allows everything: let it stand alone, and use storageBlockedLocations for what is not allowed'
+              message: '* must be the only allowed location; use storageBlockedLocations for exceptions'
               fieldPath: .storageAllowedLocations
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource

@@ -283,23 +283,6 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Compute pool that runs the app's container.
-              computePoolRef:
-                description: 'Not supported: this release has no kind ComputePool; use computePool with a name. Reference
-                  to a ComputePool resource. Alternative to computePool.'
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               externalAccessIntegrations:
                 items:
                   maxLength: 255
@@ -309,26 +292,6 @@ spec:
                 maxItems: 100
                 type: array
                 description: External access integrations that allow the app to reach hosts outside Snowflake.
-              externalAccessIntegrationRefs:
-                items:
-                  description: Reference to another Freehold resource.
-                  properties:
-                    name:
-                      description: Name of the resource.
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                    namespace:
-                      maxLength: 253
-                      minLength: 1
-                      type: string
-                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                  required:
-                  - name
-                  type: object
-                type: array
-                description: 'Not supported: this release has no kind ExternalAccessIntegration; use externalAccessIntegrations
-                  with names. References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations.'
               secrets:
                 items:
                   description: A Snowflake secret that the handler code can read.
@@ -379,19 +342,18 @@ spec:
               message: at most one of from, stageRef and rootLocation may be set
             - rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) <= 1'
               message: at most one of warehouseName and warehouseRef may be set
-            - rule: '(has(self.computePool) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) <= 1'
-              message: at most one of computePool and computePoolRef may be set
             - rule: (!has(self.rootLocation)) || (has(self.mainFile))
-              message: rootLocation needs mainFile
+              message: rootLocation requires mainFile
               fieldPath: .rootLocation
-            - rule: (!has(self.computePool) && !has(self.computePoolRef)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))
-              message: a compute pool needs a runtimeName that is a container's
+            - rule: (!has(self.computePool)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))
+              message: computePool requires a container runtime in runtimeName
+              fieldPath: .computePool
             - rule: (!has(self.rootLocation)) || (!has(self.runtimeName) && !has(self.secrets))
-              message: 'an app with rootLocation has neither runtimeName nor secrets: use from'
+              message: rootLocation cannot be combined with runtimeName or secrets; use from instead
               fieldPath: .rootLocation
             - rule: '!has(self.mainFile) || !self.mainFile.contains(''/'') || has(self.rootLocation) || (has(self.runtimeName)
                 && self.runtimeName.contains(''CONTAINER''))'
-              message: mainFile is a name without a path, but in a container or with rootLocation
+              message: mainFile can include a directory only with a container runtime or rootLocation
               fieldPath: .mainFile
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
@@ -408,13 +370,6 @@ spec:
             - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
               message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
-            - rule: '!has(self.computePoolRef)'
-              message: 'NotSupported: this release has no kind ComputePool; use computePool with a name'
-              fieldPath: .computePoolRef
-            - rule: '!has(self.externalAccessIntegrationRefs)'
-              message: 'NotSupported: this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with
-                names'
-              fieldPath: .externalAccessIntegrationRefs
           status:
             description: Most recently observed state of the object.
             properties:

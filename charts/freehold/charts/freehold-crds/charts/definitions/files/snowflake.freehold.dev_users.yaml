@@ -373,25 +373,25 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .arn
-                  message: type AWS needs arn
+                  message: arn is required for type AWS
                   rule: '!(self.type in [''AWS'']) || has(self.arn)'
                 - fieldPath: .issuer
-                  message: type AZURE and OIDC needs issuer
+                  message: issuer is required for type AZURE or OIDC
                   rule: '!(self.type in [''AZURE'', ''OIDC'']) || has(self.issuer)'
                 - fieldPath: .subject
-                  message: type AZURE and OIDC and GCP needs subject
+                  message: subject is required for type AZURE or OIDC or GCP
                   rule: '!(self.type in [''AZURE'', ''OIDC'', ''GCP'']) || has(self.subject)'
                 - fieldPath: .arn
-                  message: arn goes with type AWS
+                  message: arn requires type AWS
                   rule: self.type in ['AWS'] || !has(self.arn)
                 - fieldPath: .issuer
-                  message: issuer goes with type AWS or AZURE or OIDC
+                  message: issuer requires type AWS or AZURE or OIDC
                   rule: self.type in ['AWS', 'AZURE', 'OIDC'] || !has(self.issuer)
                 - fieldPath: .subject
-                  message: subject goes with type AZURE or OIDC or GCP
+                  message: subject requires type AZURE or OIDC or GCP
                   rule: self.type in ['AZURE', 'OIDC', 'GCP'] || !has(self.subject)
                 - fieldPath: .oidcAudienceList
-                  message: oidcAudienceList goes with type OIDC
+                  message: oidcAudienceList requires type OIDC
                   rule: self.type in ['OIDC'] || !has(self.oidcAudienceList)
               comment:
                 maxLength: 1000000
@@ -426,12 +426,6 @@ spec:
                 maxProperties: 59
                 additionalProperties:
                   type: string
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the user, as a map
-                  from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -439,16 +433,16 @@ spec:
             - rule: (!has(self.password) && !has(self.mustChangePassword) && !has(self.firstName) && !has(self.middleName)
                 && !has(self.lastName) && !has(self.minsToBypassMFA) && !has(self.disableMFA)) || (!(has(self.type) && self.type
                 == 'SERVICE'))
-              message: users of type SERVICE have none of password, mustChangePassword, firstName, middleName, lastName, minsToBypassMFA,
+              message: type SERVICE does not support password, mustChangePassword, firstName, middleName, lastName, minsToBypassMFA,
                 disableMFA
             - rule: (!has(self.firstName) && !has(self.middleName) && !has(self.lastName) && !has(self.minsToBypassMFA) &&
                 !has(self.disableMFA)) || (!(has(self.type) && self.type == 'LEGACY_SERVICE'))
-              message: users of type LEGACY_SERVICE have none of firstName, middleName, lastName, minsToBypassMFA, disableMFA
+              message: type LEGACY_SERVICE does not support firstName, middleName, lastName, minsToBypassMFA, disableMFA
             - rule: (!has(self.workloadIdentity)) || (has(self.type) && self.type in ['SERVICE', 'LEGACY_SERVICE'])
-              message: workloadIdentity needs type SERVICE or LEGACY_SERVICE
+              message: workloadIdentity requires type SERVICE or LEGACY_SERVICE
               fieldPath: .workloadIdentity
             - rule: (!has(self.mustChangePassword)) || (!self.mustChangePassword || has(self.password))
-              message: 'mustChangePassword true needs a password: name the Secret that holds the first one'
+              message: mustChangePassword requires password; refer to a Secret with the initial password
               fieldPath: .mustChangePassword
             - rule: '(has(self.rsaPublicKey) ? 1 : 0) + (has(self.rsaPublicKeyValue) ? 1 : 0) <= 1'
               message: at most one of rsaPublicKey and rsaPublicKeyValue may be set
@@ -461,7 +455,7 @@ spec:
             - rule: '(has(self.networkPolicy) ? 1 : 0) + (has(self.networkPolicyRef) ? 1 : 0) <= 1'
               message: at most one of networkPolicy and networkPolicyRef may be set
             - rule: '!has(self.parameters) || !(''NETWORK_POLICY'' in self.parameters)'
-              message: the network policy of a user is set by networkPolicy, not among the parameters
+              message: parameters must not contain NETWORK_POLICY; use networkPolicy instead
               fieldPath: .parameters
             - rule: '!has(self.parameters) || self.parameters.all(key, key in [''ABORT_DETACHED_QUERY'', ''AUTOCOMMIT'', ''BINARY_INPUT_FORMAT'',
                 ''BINARY_OUTPUT_FORMAT'', ''CLIENT_MEMORY_LIMIT'', ''CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX'', ''CLIENT_PREFETCH_THREADS'',
@@ -483,9 +477,6 @@ spec:
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

@@ -344,12 +344,6 @@ spec:
                 required:
                 - name
                 type: object
-              tags:
-                type: object
-                description: 'Not supported: create a TagAssociation for each tag value instead. Tags on the warehouse, as
-                  a map from tag name to value.'
-                additionalProperties:
-                  type: string
             required:
             - name
             type: object
@@ -358,7 +352,7 @@ spec:
               message: minClusterCount must not be greater than maxClusterCount
               fieldPath: .minClusterCount
             - rule: '!has(self.minClusterCount) || self.minClusterCount == 1 || has(self.maxClusterCount)'
-              message: minClusterCount above 1 needs maxClusterCount, which is 1 by itself
+              message: minClusterCount above 1 requires maxClusterCount, which defaults to 1
               fieldPath: .minClusterCount
             - rule: '(has(self.generation) ? 1 : 0) + (has(self.resourceConstraint) ? 1 : 0) <= 1'
               message: at most one of generation and resourceConstraint may be set
@@ -368,126 +362,122 @@ spec:
               message: at most one of fallbackWarehouse and fallbackWarehouseRef may be set
             - rule: (!has(self.generation)) || (!has(self.warehouseType) || (has(self.warehouseType) && self.warehouseType
                 == 'STANDARD'))
-              message: generation needs warehouseType STANDARD
+              message: generation requires warehouseType STANDARD
               fieldPath: .generation
             - rule: (!has(self.resourceConstraint)) || ((has(self.warehouseType) && self.warehouseType == 'SNOWPARK-OPTIMIZED'))
-              message: resourceConstraint needs warehouseType SNOWPARK-OPTIMIZED
+              message: resourceConstraint requires warehouseType SNOWPARK-OPTIMIZED
               fieldPath: .resourceConstraint
             - rule: (!has(self.maxQueryPerformanceLevel) && !has(self.queryThroughputMultiplier)) || ((has(self.warehouseType)
                 && self.warehouseType == 'ADAPTIVE'))
-              message: maxQueryPerformanceLevel and queryThroughputMultiplier need warehouseType ADAPTIVE
+              message: maxQueryPerformanceLevel and queryThroughputMultiplier require warehouseType ADAPTIVE
             - rule: (!has(self.tables) && !has(self.fallbackWarehouse) && !has(self.fallbackWarehouseRef)) || ((has(self.warehouseType)
                 && self.warehouseType == 'INTERACTIVE'))
-              message: tables and fallbackWarehouse need warehouseType INTERACTIVE
+              message: tables and fallbackWarehouse require warehouseType INTERACTIVE
             - rule: (!has(self.warehouseSize) && !has(self.maxClusterCount) && !has(self.minClusterCount) && !has(self.scalingPolicy)
                 && !has(self.autoSuspend) && !has(self.autoResume) && !has(self.initiallySuspended) && !has(self.enableQueryAcceleration)
                 && !has(self.queryAccelerationMaxScaleFactor) && !has(self.resourceConstraint) && !has(self.generation) &&
                 !has(self.maxConcurrencyLevel)) || (!((has(self.warehouseType) && self.warehouseType == 'ADAPTIVE')))
-              message: warehouseType ADAPTIVE takes none of warehouseSize, maxClusterCount, minClusterCount, scalingPolicy,
+              message: warehouseType ADAPTIVE does not support warehouseSize, maxClusterCount, minClusterCount, scalingPolicy,
                 autoSuspend, autoResume, initiallySuspended, enableQueryAcceleration, queryAccelerationMaxScaleFactor, resourceConstraint,
                 generation, maxConcurrencyLevel
             - rule: (!has(self.scalingPolicy) && !has(self.enableQueryAcceleration) && !has(self.queryAccelerationMaxScaleFactor)
                 && !has(self.resourceConstraint) && !has(self.generation)) || (!((has(self.warehouseType) && self.warehouseType
                 == 'INTERACTIVE')))
-              message: warehouseType INTERACTIVE takes none of scalingPolicy, enableQueryAcceleration, queryAccelerationMaxScaleFactor,
+              message: warehouseType INTERACTIVE does not support scalingPolicy, enableQueryAcceleration, queryAccelerationMaxScaleFactor,
                 resourceConstraint, generation
             - rule: (!has(self.enableQueryAcceleration)) || (!((has(self.warehouseType) && self.warehouseType == 'SNOWPARK-OPTIMIZED')))
-              message: warehouseType SNOWPARK-OPTIMIZED takes none of enableQueryAcceleration
+              message: warehouseType SNOWPARK-OPTIMIZED does not support enableQueryAcceleration
               fieldPath: .enableQueryAcceleration
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 160 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''LARGE'', ''Large''])'
-              message: a warehouse of size LARGE has at most 160 clusters
+              message: maxClusterCount must be at most 160 for warehouseSize LARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 80 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''XLARGE'', ''X-Large'', ''X-LARGE''])'
-              message: a warehouse of size XLARGE has at most 80 clusters
+              message: maxClusterCount must be at most 80 for warehouseSize XLARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 40 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''XXLARGE'', ''2X-Large'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE''])'
-              message: a warehouse of size XXLARGE has at most 40 clusters
+              message: maxClusterCount must be at most 40 for warehouseSize XXLARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 20 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''XXXLARGE'', ''3X-Large'', ''3X-LARGE'', ''X3LARGE'', ''3XLARGE''])'
-              message: a warehouse of size XXXLARGE has at most 20 clusters
+              message: maxClusterCount must be at most 20 for warehouseSize XXXLARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''X4LARGE'', ''4X-Large'', ''4X-LARGE'', ''4XLARGE''])'
-              message: a warehouse of size X4LARGE has at most 10 clusters
+              message: maxClusterCount must be at most 10 for warehouseSize X4LARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''X5LARGE'', ''5X-Large'', ''5X-LARGE'', ''5XLARGE''])'
-              message: a warehouse of size X5LARGE has at most 10 clusters
+              message: maxClusterCount must be at most 10 for warehouseSize X5LARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
                 in [''X6LARGE'', ''6X-Large'', ''6X-LARGE'', ''6XLARGE''])'
-              message: a warehouse of size X6LARGE has at most 10 clusters
+              message: maxClusterCount must be at most 10 for warehouseSize X6LARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'',
                 ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'',
                 ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'',
                 ''3XLARGE'', ''4XLARGE'']'
-              message: resourceConstraint MEMORY_1X is for sizes from XSMALL to X4LARGE
+              message: resourceConstraint MEMORY_1X requires a warehouseSize from XSMALL to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X_x86'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'',
                 ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'',
                 ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'',
                 ''3XLARGE'', ''4XLARGE'']'
-              message: resourceConstraint MEMORY_1X_x86 is for sizes from XSMALL to X4LARGE
+              message: resourceConstraint MEMORY_1X_x86 requires a warehouseSize from XSMALL to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'',
                 ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''X5LARGE'',
                 ''X6LARGE'', ''3X-Large'', ''4X-Large'', ''5X-Large'', ''6X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''5X-LARGE'',
                 ''6X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'', ''5XLARGE'', ''6XLARGE'']'
-              message: resourceConstraint MEMORY_16X is for sizes from MEDIUM to X6LARGE
+              message: resourceConstraint MEMORY_16X requires a warehouseSize from MEDIUM to X6LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X_x86'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'',
                 ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'',
                 ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
-              message: resourceConstraint MEMORY_16X_x86 is for sizes from MEDIUM to X4LARGE
+              message: resourceConstraint MEMORY_16X_x86 requires a warehouseSize from MEDIUM to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'',
                 ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'',
                 ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
-              message: resourceConstraint MEMORY_64X is for sizes from LARGE to X4LARGE
+              message: resourceConstraint MEMORY_64X requires a warehouseSize from LARGE to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X_x86'' || !has(self.warehouseSize)
                 || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'',
                 ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'',
                 ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
-              message: resourceConstraint MEMORY_64X_x86 is for sizes from LARGE to X4LARGE
+              message: resourceConstraint MEMORY_64X_x86 requires a warehouseSize from LARGE to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.warehouseSize) || !(self.warehouseSize in [''X5LARGE'', ''X6LARGE'', ''5X-Large'', ''6X-Large'',
                 ''5X-LARGE'', ''6X-LARGE'', ''5XLARGE'', ''6XLARGE'']) || !(has(self.generation) && self.generation == ''2'')
                 && !((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE''))'
-              message: X5LARGE and X6LARGE go neither with generation 2 nor with warehouseType INTERACTIVE
+              message: sizes X5LARGE and X6LARGE do not support generation 2 or warehouseType INTERACTIVE
               fieldPath: .warehouseSize
             - rule: '!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1'
-              message: queryThroughputMultiplier is 2 or more, or 0 for no limit
+              message: queryThroughputMultiplier must be at least 2, or 0 for no limit
               fieldPath: .queryThroughputMultiplier
             - rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.autoSuspend) || self.autoSuspend
                 == 0 || self.autoSuspend >= 86400'
-              message: 'an interactive warehouse stops after 86400 idle seconds at the soonest: set autoSuspend to that, or
-                to 0'
+              message: autoSuspend must be 0 or at least 86400 for an interactive warehouse
               fieldPath: .autoSuspend
             - rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.statementTimeoutInSeconds)
                 || (self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= 5)'
-              message: 'statements run for at most 5 seconds in an interactive warehouse: set that, or less'
+              message: statementTimeoutInSeconds must be from 1 to 5 for an interactive warehouse
               fieldPath: .statementTimeoutInSeconds
             - rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.maxClusterCount) ||
                 self.maxClusterCount <= 10'
-              message: an interactive warehouse has at most 10 clusters
+              message: maxClusterCount must be at most 10 for an interactive warehouse
               fieldPath: .maxClusterCount
             - rule: has(self.useRole) == has(oldSelf.useRole)
               message: useRole is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .useRole
-            - rule: '!has(self.tags)'
-              message: 'NotSupported: create a TagAssociation for each tag value instead'
-              fieldPath: .tags
           status:
             description: Most recently observed state of the object.
             properties:

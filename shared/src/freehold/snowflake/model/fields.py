@@ -12,13 +12,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Annotated, Any, TypedDict, Unpack
+from typing import Any, TypedDict, Unpack
 
 from pydantic import BaseModel, Field
 
-from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split, split_in_database
+from freehold.base.identifiers import split_in_database
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, column, option, parameter_value
@@ -272,12 +271,3 @@ def secure(alter: AlterBuilder = alter_secure) -> Any:
         codec=Boolean(),
         position=ClausePosition.BEFORE_TYPE,
     )
-
-
-TagValues = dict[Annotated[str, Names("TAG", "use", split)], Text]
-"""Type of the `tags` field."""
-
-
-def tags() -> Any:
-    """Declare the unsupported `tags` field. Tag values are managed by TagAssociation."""
-    return unsupported("create a TagAssociation for each tag value instead")

@@ -55,7 +55,7 @@ OTHER_ACCOUNT = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH2
             ({"name": "DB", **THIS_ACCOUNT, "is_primary": "true"},),
             None,
         ),
-        ({"kind": "IMPORTED DATABASE", "origin": "ORG.ACC.SHARE"}, (), "IMPORTED DATABASE from ORG.ACC.SHARE"),
+        ({"kind": "IMPORTED DATABASE", "origin": "ORG.ACC.SHARE"}, (), "IMPORTED DATABASE, origin ORG.ACC.SHARE"),
         (
             {"kind": "STANDARD"},
             ({"name": "DB", **THIS_ACCOUNT, "is_primary": "false", "primary": "O.A.DB"},),

@@ -128,9 +128,9 @@ def test_sensitive_field_is_exported_only_to_secret(monkeypatch: pytest.MonkeyPa
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "Secret")) == ()
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
     (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "ConfigMap"))
-    assert error == ("spec.from.path: .status.showOutput.url of a Login is sensitive; set spec.to.kind to Secret")
+    assert error == ("spec.from.path: .status.showOutput.url of Login is sensitive; set spec.to.kind to Secret")
     (error,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput", "ConfigMap"))
-    assert "shows .status.showOutput.email, which is sensitive" in error
+    assert "exposes .status.showOutput.email, which is sensitive" in error
     (error,) = FIELD_EXPORT.validate(_spec("SQLStatement", ".status.x", "Secret"))
     assert "cannot export from kind SQLStatement" in error
 

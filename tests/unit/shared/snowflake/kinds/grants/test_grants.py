@@ -203,7 +203,7 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
     [
         (
             {"onAccount": True, "privileges": ["CREATE LISTING", "CREATE DATA EXCHANGE LISTING"]},
-            "privileges[1]: CREATE DATA EXCHANGE LISTING is what spec.privileges[0] says",
+            "privileges[1]: CREATE DATA EXCHANGE LISTING duplicates spec.privileges[0]",
         ),
         (
             {"onSchema": {"schemaName": "D.S"}, "privileges": ["USAGE", "CREATE  TABLE", "CREATE TABLE"]},
@@ -401,7 +401,7 @@ def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any
 @pytest.mark.parametrize(
     ("kind", "spec", "expected"),
     [
-        ("Share", {"name": "S", "accounts": ["ORG.A", "ORG.B", "org.a"]}, "spec.accounts: ORG.A is listed twice"),
+        ("Share", {"name": "S", "accounts": ["ORG.A", "ORG.B", "org.a"]}, "spec.accounts: duplicate account ORG.A"),
         (
             "MaskingPolicyApplication",
             {"policyName": "D.S.P", "tableName": "D.S.T", "columnName": "C", "usingColumns": ["C", "D", "D"]},

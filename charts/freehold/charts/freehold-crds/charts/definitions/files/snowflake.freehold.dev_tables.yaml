@@ -641,7 +641,7 @@ spec:
               message: exactly one of schemaRef and schemaName must be set
             - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
                 <= 1'
-              message: 'a transient object keeps at most 1 day of history: set dataRetentionTimeInDays to 0 or 1'
+              message: dataRetentionTimeInDays must be 0 or 1 for a transient object
               fieldPath: .dataRetentionTimeInDays
             - rule: '!has(self.constraints) || self.constraints.filter(c, c.type == ''PrimaryKey'').size() <= 1'
               message: a table can have at most one primary key

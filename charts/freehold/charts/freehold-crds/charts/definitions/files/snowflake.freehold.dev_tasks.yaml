@@ -301,8 +301,8 @@ spec:
                 type: string
                 description: Notification integration that receives error notifications.
               errorIntegrationRef:
-                description: 'Not supported: this release has no kind QueueNotificationIntegration; use errorIntegrationName
-                  with a name. Reference to a notification integration resource. Alternative to errorIntegrationName.'
+                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
+                  instead. Reference to a notification integration resource. Alternative to errorIntegrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -324,8 +324,8 @@ spec:
                 type: string
                 description: Notification integration that receives success notifications.
               successIntegrationRef:
-                description: 'Not supported: this release has no kind QueueNotificationIntegration; use successIntegrationName
-                  with a name. Reference to a notification integration resource. Alternative to successIntegrationName.'
+                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use successIntegrationName
+                  instead. Reference to a notification integration resource. Alternative to successIntegrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -603,12 +603,12 @@ spec:
               message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
             - rule: '!has(self.errorIntegrationRef)'
-              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use errorIntegrationName with
-                a name'
+              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
+                instead'
               fieldPath: .errorIntegrationRef
             - rule: '!has(self.successIntegrationRef)'
-              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use successIntegrationName with
-                a name'
+              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use successIntegrationName
+                instead'
               fieldPath: .successIntegrationRef
           status:
             description: Most recently observed state of the object.

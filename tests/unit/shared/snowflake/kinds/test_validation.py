@@ -48,7 +48,7 @@ def _collated(collation: str) -> dict[str, Any]:
 
 
 ERROR_CASES = [
-    ("Schema", {"comment": "a\0b"}, "spec.comment: it holds a NUL character"),
+    ("Schema", {"comment": "a\0b"}, "spec.comment: must not contain a NUL character"),
     (
         "Task",
         {"targetCompletionInterval": "USING CRON 0 9 * * * UTC"},

@@ -1,4 +1,4 @@
-# The images that an installation runs: `webhook`, and `controllers` for the controller of any domain.
+# The production images: `webhook`, and `controllers`, which contains all controllers.
 # The target `emulator` is for trying Freehold without a Snowflake account (docs/emulator.md).
 #
 #   docker build --target webhook --tag REGISTRY/freehold/webhook:VERSION .
@@ -6,14 +6,14 @@
 #
 # The same commit on the same base gives the same image: see docs/operations/images.md.
 
-# The same base for building and running: a virtual environment is tied to its Python.
+# Build and run on the same base, because a virtual environment is tied to its interpreter.
 ARG BASE=docker.io/library/python:3.13-slim
 
 FROM ${BASE} AS build
-# Which certificates to trust and where packages come from, on machines that have their own; each stage says so anew.
+# Optional custom CA bundle and package index. Each stage must declare these arguments again.
 ARG SSL_CERT_FILE
 ARG PIP_INDEX_URL
-# Every download, tools of the build included, has a hash in the lock file.
+# Every download, including build tools, has a hash in the lock file.
 ENV UV_CONSTRAINT=requirements.lock \
     UV_BUILD_CONSTRAINT=requirements.lock \
     UV_LINK_MODE=copy \
@@ -32,11 +32,11 @@ RUN sed -n '/^uv==/,/[^\\]$/p' requirements.lock > uv.lock \
     && /opt/uv/bin/uv venv /opt/freehold \
     && echo freehold > ours.txt
 ENV PATH=/opt/uv/bin:$PATH
-# Bytecode without times in it, and by one process in one order: the same sources give the same bytes.
+# Compile in a single process and without timestamps, so that the bytecode is reproducible.
 ENV COMPILE="/opt/freehold/bin/python -m compileall -q --invalidation-mode unchecked-hash"
 COPY shared/pyproject.toml shared/
 
-# What others wrote goes to /opt/freehold and what we wrote to /ours: two layers, and most upgrades pull the small one.
+# Dependencies (/opt/freehold) and Freehold (/ours) are separate layers, so most upgrades pull only the small one.
 FROM build AS build-webhook
 ARG SSL_CERT_FILE
 ARG UV_DEFAULT_INDEX
@@ -57,7 +57,7 @@ RUN uv pip install --requirement shared/pyproject.toml --extra snowflake --extra
 COPY . .
 RUN sh release/install.sh controllers ./shared
 
-# Of the devstack, .dockerignore admits only the emulator, so the command `devstack` would not run.
+# .dockerignore excludes all of the devstack except the emulator, so the `devstack` command is removed.
 FROM build AS build-emulator
 ARG SSL_CERT_FILE
 ARG UV_DEFAULT_INDEX
@@ -84,7 +84,7 @@ COPY --from=build-webhook /opt/freehold /opt/freehold
 COPY --from=build-webhook /ours /opt/freehold
 ENTRYPOINT ["freehold-webhook"]
 
-# One image for all domains; the command names the controller, as in `freehold-account --help`.
+# One image for all controllers. The command selects one, as in `freehold-account --help`.
 FROM run AS controllers
 COPY --from=build-controllers /opt/freehold /opt/freehold
 COPY --from=build-controllers /ours /opt/freehold

@@ -1,4 +1,4 @@
-# Two commands on a bare machine do everything: `make demo` and `make test`. Each installs what it needs.
+# `make demo` and `make test` work on a fresh machine. Each installs its dependencies.
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 .NOTPARALLEL:
@@ -7,11 +7,11 @@ BIN := .venv/bin
 READY := .venv/.ready
 MEMBERS := shared webhook controllers devstack
 
-# Tests start hundreds of processes, each of which would compile our sources anew.
+# Tests start hundreds of processes, and each would otherwise recompile the sources.
 unexport PYTHONDONTWRITEBYTECODE
 
 ifneq ($(shell $(BIN)/python -c 'print("runs")' 2>/dev/null || true),runs)
-.PHONY: $(READY) # made anew, too, where the interpreter that it was made of is gone
+.PHONY: $(READY) # recreate the environment if its interpreter no longer exists
 endif
 $(READY): requirements.lock pyproject.toml $(MEMBERS:%=%/pyproject.toml) devstack/bootstrap.sh
 	@sh devstack/bootstrap.sh
@@ -25,30 +25,30 @@ demo: $(READY) ## Start Kubernetes and a Snowflake emulator, install Freehold an
 	@$(BIN)/python -m freehold_devstack.demo
 
 .PHONY: demo-cluster
-demo-cluster: $(READY) ## The same with real nodes, images and cert-manager; needs root and Go
+demo-cluster: $(READY) ## Run the demo with real nodes, images and cert-manager; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo --tier cluster
 
 .PHONY: demo-postgres
-demo-postgres: $(READY) ## A tour of PostgreSQL on CloudNativePG, with a failover; needs root and Go
+demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo.postgres
 
 .PHONY: demo-down
 demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
 	@$(BIN)/devstack down --name demo
 
-# Tests also wait for servers, so there are more workers than the two cores that the times are stated for.
+# Tests often wait for servers, so use more workers than the two cores that the documented timings assume.
 WORKERS = 4
 
 .PHONY: test
-test: $(READY) ## Unit, emulator, property, model and integration tests; needs neither root nor Go
+test: $(READY) ## Run the unit, emulator, property, model and integration tests; needs neither root nor Go
 	@$(BIN)/python -m freehold_devstack.build.conda install
 	$(BIN)/pytest tests/unit tests/devstack tests/reliability/properties tests/reliability/model tests/integration -m 'not go and not root' -n $(WORKERS) -q
 
 .PHONY: test-all
-test-all: test-prerequisites test test-cluster ## All tests; needs root and Go
+test-all: test-prerequisites test test-cluster ## Run all tests; needs root and Go
 
 .PHONY: test-cluster
-test-cluster: test-prerequisites ## The tests that `make test` leaves out: end-to-end, cert-manager, CloudNativePG, alerts, crashes
+test-cluster: test-prerequisites ## Run the tests that `make test` omits: end-to-end, cert-manager, CloudNativePG, alerts, crashes
 	$(BIN)/pytest tests/e2e tests/reliability/chaos tests/devstack/cluster tests/integration -m 'go or root or crash' -n 3 -q
 
 .PHONY: test-prerequisites
@@ -77,7 +77,7 @@ soak: $(READY) ## Soak test: RESOURCES for MINUTES under edits, drift, faults an
 	@$(BIN)/python -m tests.reliability.soak --minutes $(MINUTES) --resources $(RESOURCES) --replicas $(REPLICAS) --deleted $(DELETED) --seed $(SEED)
 
 .PHONY: fuzz
-fuzz: $(READY) ## Fuzz the webhook, CASES statements and the life cycle of every kind (SEED=n repeats a run)
+fuzz: $(READY) ## Fuzz the webhook, CASES statements and the lifecycle of every kind (SEED=n repeats a run)
 	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no
 	$(BIN)/python -m tests.reliability.properties --cases $(CASES) --seed $(SEED)
 
@@ -87,7 +87,7 @@ model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults
 	MODEL_RUNS=5000 MODEL_SEED=$(SEED) $(BIN)/pytest tests/reliability/model -q
 
 .PHONY: lint
-lint: $(READY) ## Style, types, import rules, whether what is generated is up to date, and whether a CRD has lost anything
+lint: $(READY) ## Check style, types, import rules, generated files and CRD compatibility
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/mypy
@@ -97,12 +97,12 @@ lint: $(READY) ## Style, types, import rules, whether what is generated is up to
 	$(BIN)/python -m release.compatibility
 
 .PHONY: generate
-generate: $(READY) ## Generate the CRDs, field reference, permissions, metrics, decisions
+generate: $(READY) ## Generate the CRDs, reference pages, RBAC rules, chart values and dashboards
 	@$(BIN)/python -m release.generate
 	@$(BIN)/python -m release.version
 
 .PHONY: version
-version: ## Print the version, which is the images' tag
+version: ## Print the version, which is also the image tag
 	@sed -n 's/^version = "\(.*\)"/\1/p' shared/pyproject.toml
 
 REGISTRY = registry.example.com
@@ -113,7 +113,7 @@ dist: $(READY) ## Write wheels, charts and a manifest for `kubectl apply -f` (wi
 	@$(BIN)/python -m release.dist dist --registry $(REGISTRY)
 
 .PHONY: reproducible
-reproducible: $(READY) ## Build the images again, from a copy of the source and without a cache: they must be the same bytes
+reproducible: $(READY) ## Rebuild the images from a copy of the source without a cache, and check that they are identical
 	@$(BIN)/python -m release.reproducible
 
 .PHONY: docs
@@ -132,7 +132,7 @@ lock-programs: $(READY) ## Resolve the programs from conda-forge for this platfo
 	$(BIN)/python -m freehold_devstack.build.conda lock
 
 .PHONY: lock
-lock: $(READY) ## Resolve the dependencies anew into requirements.lock
+lock: $(READY) ## Resolve the dependencies into requirements.lock
 	$(BIN)/uv pip compile --quiet $(UPGRADE) --universal --generate-hashes --no-header --no-annotate --python-version 3.11 \
 	    $(foreach name,freehold freehold-webhook freehold-controllers freehold-devstack,--no-emit-package $(name)) \
 	    --output-file $(LOCK) $(MEMBERS:%=%/pyproject.toml) --group pyproject.toml:dev --all-extras

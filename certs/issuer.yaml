@@ -1,4 +1,4 @@
-# What the webhook serves, signed by an issuer of yours: put its kind and name into issuerRef.
+# The webhook's serving certificate, signed by your own issuer. Set its kind and name in issuerRef.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

@@ -1,4 +1,4 @@
-# What the webhook serves, issued and renewed by you. Fill it in, or have your store of secrets make one like it.
+# The webhook's serving certificate, which you issue and renew. Fill it in, or sync it from your secret store.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -6,7 +6,7 @@ metadata:
   namespace: freehold
 type: kubernetes.io/tls
 stringData:
-  # PEM: the certificate for freehold-webhook.freehold.svc, then those of intermediate authorities.
+  # PEM certificate for freehold-webhook.freehold.svc, followed by any intermediate CAs.
   tls.crt: ""
-  # PEM: its private key, not encrypted.
+  # Unencrypted PEM private key.
   tls.key: ""

@@ -1,4 +1,4 @@
-# Filled in by the webhook's replicas. It is made here, for the right to create Secrets can't be had for one name alone.
+# Filled in by the webhook. It is created here because the permission to create Secrets cannot be limited to one name.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -26,7 +26,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: freehold-webhoo
 subjects:
   - {kind: ServiceAccount, name: freehold-webhook, namespace: freehold}
 ---
-# It writes the bundle into its own configuration.
+# The webhook writes the CA bundle to its own configuration.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# Signs nothing but the root itself.
+# Signs only the root CA.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -7,7 +7,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# What the API server trusts. It keeps its key when it is issued again, so that no leaf is ever signed by a stranger.
+# The root CA that the API server trusts. Its key is kept on renewal, so serving certificates stay trusted.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -29,7 +29,7 @@ metadata:
 spec:
   ca: {secretName: freehold-root}
 ---
-# What the webhook serves.
+# The webhook's serving certificate.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

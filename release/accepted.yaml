@@ -1,6 +1,6 @@
 # Incompatible CRD changes since the last release that were reviewed and accepted, as `make lint` prints them.
 # Refreshing the baseline removes all entries. Example:
 #
-# - reason: Snowflake refuses these sizes, so no resource that has one ever worked.
+# - reason: Snowflake rejects this size, so no resource with it ever worked.
 #   changes:
 #     - "Database/v1alpha1.spec.userTaskManagedInitialWarehouseSize: enum lost X4LARGE"

@@ -31,8 +31,8 @@ metadata:
 
 
 def write(
-    folder: Annotated[Path, typer.Argument(help="Where the files go.")],
-    registry: Annotated[str, typer.Option(help="Where the manifest's images are pulled from.")],
+    folder: Annotated[Path, typer.Argument(help="Output directory.")],
+    registry: Annotated[str, typer.Option(help="Image registry to use in the manifest.")],
 ) -> None:
     """Write the wheels, the two charts, the manifest for `kubectl apply -f`, and their checksums."""
     helm = prebuilt_binaries().path("helm")
@@ -56,7 +56,7 @@ def write(
         folder.mkdir(parents=True, exist_ok=True)
         for each in sorted(output.iterdir()):
             print(shutil.copy(each, folder))
-    print(f"freehold.yaml pulls the images from {registry}; for another: make dist REGISTRY=HOST")
+    print(f"freehold.yaml pulls the images from {registry}. To change it, run: make dist REGISTRY=HOST")
 
 
 def _run(*command: str, directory: str = ".") -> str:

@@ -21,8 +21,8 @@ def check() -> None:
             second = images.Image(first.reference, copy / f"{target}.tar")
             images.build(copy, target, second, "--no-cache")
             if not filecmp.cmp(first.archive, second.archive, shallow=False):
-                raise SystemExit(f"{first.reference} differs from one build to the next")
-            print(f"{first.reference}: the same bytes twice")
+                raise SystemExit(f"{first.reference} differs between two builds")
+            print(f"{first.reference}: both builds are identical")
 
 
 def _copy(source: str, destination: str) -> None:

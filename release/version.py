@@ -33,7 +33,7 @@ def current(root: Path = REPOSITORY) -> str:
 def stamp(
     root: Annotated[Path, typer.Argument(help="Root of the repository.")] = REPOSITORY,
     *,
-    check: Annotated[bool, typer.Option(help="Write nothing; fail when a copy is stale.")] = False,
+    check: Annotated[bool, typer.Option(help="Fail if a file is out of date, without writing.")] = False,
 ) -> None:
     """Write the version into the chart and the other distributions."""
     version = current(root)

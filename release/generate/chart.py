@@ -16,12 +16,12 @@ from freehold.api.model import Model, field_description
 from release.generate.chart_values import Values
 
 _LINE_WIDTH = 120
-_PREFACE = """# Values of the chart
+_PREFACE = """# Chart values
 
-Only `image.registry` has to be given. A key that isn't listed here is refused, and so is a value of the wrong type.
-`<release>` stands for what the names of a release's objects begin with: `freehold` where it is called so.
+Only `image.registry` is required. Unknown keys and values of the wrong type are rejected.
+`<release>` is the prefix of the release's object names: `freehold` for a release named `freehold`.
 """
-_TABLE_HEADER = "\n| value | default | means |\n| --- | --- | --- |\n"
+_TABLE_HEADER = "\n| value | default | description |\n| --- | --- | --- |\n"
 
 
 class ChartValue(NamedTuple):

@@ -61,7 +61,9 @@ class CpuAutoscaling(Autoscaling):
 
 class QueueAutoscaling(Autoscaling):
     queue_age_seconds: PositiveInt = 30
-    """Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod metric."""
+    """Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom
+    pod metric.
+    """
 
 
 class Component(Model):
@@ -418,7 +420,7 @@ class Values(Model):
     certificates: Certificates = Certificates()
     """The webhook's serving certificate."""
     rate_limit: DefaultRateLimits = DefaultRateLimits()
-    """Default statement rate limits for an account whose ProviderConfigs set no `rate_limit`."""
+    """Default statement rate limits for an account whose ProviderConfigs set no `rateLimit`."""
     workload_identity: WorkloadIdentity = WorkloadIdentity()
     """Login to Snowflake with each controller's service account token instead of a Secret."""
     field_exports: FieldExports = FieldExports()

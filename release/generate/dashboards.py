@@ -85,7 +85,7 @@ DASHBOARDS: Mapping[str, PanelRows] = {
             Panel("Failing", _total(_FAILING), alarming=True),
             Panel("Drifted", _total(_DRIFTED), alarming=True),
             Panel("Unclaimed", _total(_UNCLAIMED), alarming=True),
-            Panel("Claims without holder", _total(_max("kind", "freehold_orphaned_claims")), alarming=True),
+            Panel("Orphaned claims", _total(_max("kind", "freehold_orphaned_claims")), alarming=True),
             Panel("Deep observation overdue", _total(_OVERDUE), alarming=True),
         ),
         (
@@ -94,20 +94,20 @@ DASHBOARDS: Mapping[str, PanelRows] = {
             Panel("Not ready, by reason", f"sum by (kind, reason) ({_NOT_READY})"),
         ),
         (
-            Panel("Age of the oldest last success", _max("kind", "freehold_last_success_age_seconds"), "s"),
-            Panel("Drift that stays", _DRIFTED),
+            Panel("Longest time since a successful reconcile", _max("kind", "freehold_last_success_age_seconds"), "s"),
+            Panel("Uncorrected drift", _DRIFTED),
             Panel("Drift corrected", _rate("kind", "freehold_drift_corrections_total"), "ops"),
         ),
         (
-            Panel("Refusals at admission", _rate("kind, reason", _ADMISSIONS, 'verdict="denied"'), "reqps"),
+            Panel("Admission denials", _rate("kind, reason", _ADMISSIONS, 'verdict="denied"'), "reqps"),
             Panel("Unclaimed, by kind", f"{_UNCLAIMED} > 0"),
             Panel("Deep observation overdue, by kind", f"{_OVERDUE} > 0"),
-            Panel("Statements planned in mode ReadOnly", _sum("verb", "freehold_planned_statements")),
+            Panel("Planned statements (ReadOnly mode)", _sum("verb", "freehold_planned_statements")),
         ),
     ),
     "processes": (
         (
-            Panel("Shards held", _sum("pod", "freehold_shards_owned")),
+            Panel("Shards owned", _sum("pod", "freehold_shards_owned")),
             Panel("Queue age", _max("container", "freehold_workqueue_oldest_item_age_seconds"), "s"),
             Panel("Reconciles", _rate("container, result", "freehold_reconciles_total"), "ops"),
             Panel("Reconcile duration, p99", _p99("container", "freehold_reconcile_duration_seconds"), "s"),
@@ -115,20 +115,20 @@ DASHBOARDS: Mapping[str, PanelRows] = {
         (
             Panel("Statements", _rate("result", "freehold_snowflake_statements_total"), "ops"),
             Panel("Statement duration, p99", _p99("verb", "freehold_snowflake_statement_duration_seconds"), "s"),
-            Panel("Demand for the budget", _sum("account", "freehold_snowflake_rate_limit_demand"), "percentunit"),
-            Panel("Wait for the budget, p99", _p99("container", "freehold_snowflake_rate_limit_wait_seconds"), "s"),
+            Panel("Rate limit demand", _sum("account", "freehold_snowflake_rate_limit_demand"), "percentunit"),
+            Panel("Rate limit wait, p99", _p99("container", "freehold_snowflake_rate_limit_wait_seconds"), "s"),
         ),
         (
             Panel("Circuit breakers (1 open, 2 half-open)", _max("provider", "freehold_snowflake_breaker_state")),
-            Panel("Log-ins", _rate("result", "freehold_snowflake_logins_total"), "ops"),
+            Panel("Logins", _rate("result", "freehold_snowflake_logins_total"), "ops"),
             Panel("Admissions", _rate("verdict", _ADMISSIONS), "reqps"),
             Panel("Admission duration, p99", _p99("operation", "freehold_admission_duration_seconds"), "s"),
         ),
         (
-            Panel("Requests to the API server", _rate("status", "freehold_kubernetes_requests_total"), "reqps"),
+            Panel("API server requests", _rate("status", "freehold_kubernetes_requests_total"), "reqps"),
             Panel("CPU cores", _rate("pod", "process_cpu_seconds_total", _FREEHOLD_CONTAINERS)),
             Panel("Memory", _max("pod", "process_resident_memory_bytes", _FREEHOLD_CONTAINERS), "bytes"),
-            Panel("The webhook's certificate expires in", f"min({_EXPIRY}) - time()", "s"),
+            Panel("Webhook certificate expires in", f"min({_EXPIRY}) - time()", "s"),
         ),
     ),
 }

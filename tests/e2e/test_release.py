@@ -273,7 +273,7 @@ def fields_set_by_old_release_are_still_managed(lifecycle: ReleaseLifecycle) -> 
 def helm_test_fails_without_webhook_configuration(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run("kubectl delete validatingwebhookconfiguration freehold")
     lifecycle.demo.run(f"helm test freehold --namespace {SYSTEM_NAMESPACE}", exit_code=1)
-    assert "did not hear from the webhook" in lifecycle.demo.run(
+    assert "did not reach the webhook" in lifecycle.demo.run(
         f"kubectl logs freehold-test --namespace {SYSTEM_NAMESPACE}"
     )
 

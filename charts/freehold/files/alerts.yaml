@@ -1,5 +1,5 @@
-# For a release in the namespace freehold; the chart puts in its own. What every replica counts alike, such as resources,
-# is put together by max; what each has a part of, by sum.
+# The chart replaces namespace="freehold" with the release namespace. Metrics that all replicas report identically,
+# such as resource counts, are aggregated with max. Per-replica metrics are aggregated with sum.
 groups:
 - name: freehold
   rules:
@@ -11,28 +11,28 @@ groups:
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: Resources of kind {{ $labels.kind }} aren't ready ({{ $labels.reason }})
+      summary: Resources of kind {{ $labels.kind }} are not ready ({{ $labels.reason }})
       description: >-
-        {{ $value }} resources of kind {{ $labels.kind }} have been in this state for half an hour. Their condition Ready
-        says what is the matter: `kubectl get freehold --all-namespaces` lists them.
+        Resources not ready for 30 minutes: {{ $value }}. List them with `kubectl get freehold --all-namespaces` and
+        check their Ready condition.
   - alert: FreeholdUnclaimedResources
     expr: max by (namespace, kind) (freehold_unclaimed_resources{namespace="freehold"}) > 0
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Resources of kind {{ $labels.kind }} hold no claim
+      summary: Resources of kind {{ $labels.kind }} do not hold their claim
       description: >-
-        {{ $value }} resources of kind {{ $labels.kind }} own nothing: they lost a conflict, or nobody could check them.
-        Their condition Ready says which.
+        Resources without a claim: {{ $value }}. They lost a conflict, or their ownership could not be checked. Check
+        their Ready condition.
   - alert: FreeholdOrphanedClaims
     expr: max by (namespace, kind) (freehold_orphaned_claims{namespace="freehold"}) > 0
     for: 1h
     labels: {severity: info}
     annotations:
-      summary: Claims of kind {{ $labels.kind }} have lost their resource
+      summary: Claims of kind {{ $labels.kind }} are orphaned
       description: >-
-        {{ $value }} objects were made or adopted for resources of kind {{ $labels.kind }} that are there no more. Apply
-        a resource for them again, or release their claims: `kubectl get claims` shows them.
+        Created or adopted objects whose resource no longer exists: {{ $value }}. List the claims with
+        `kubectl get claims`, then recreate the resources or release the claims.
   - alert: FreeholdCertificateExpires
     expr: >-
       min by (namespace)
@@ -40,16 +40,16 @@ groups:
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: The webhook's certificate expires in {{ $value | humanizeDuration }}
+      summary: The webhook certificate expires in {{ $value | humanizeDuration }}
       description: >-
-        It is renewed 30 days before its end, so whoever issues it has failed for a while. Once it has expired, nothing
-        is checked at admission any more, or nothing is admitted where admission is strict.
+        Renewal is overdue; by default it happens 30 days before expiry. Check the issuer. After expiry, requests are
+        admitted without checks, or denied if strictAdmission is set.
   - alert: FreeholdCertificateNotLoaded
     expr: increase(freehold_webhook_certificate_failures_total{namespace="freehold"}[1h]) > 0
     labels: {severity: warning}
     annotations:
-      summary: A new certificate of the webhook can't be used
-      description: The old one is still served. The log of pod {{ $labels.pod }} says what is wrong with the new one.
+      summary: The webhook cannot load its new certificate
+      description: The previous certificate is still served. Check the logs of pod {{ $labels.pod }}.
   - alert: FreeholdAdmissionUndecided
     expr: >-
       sum by (namespace)
@@ -57,70 +57,71 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Requests could not be checked at admission
+      summary: The webhook cannot check admission requests
       description: >-
-        They were admitted with a warning, or denied where admission is strict. The logs of the webhook say why.
+        Requests were admitted with a warning, or denied if strictAdmission is set. Check the webhook logs.
   - alert: FreeholdLoginRejected
-    # The first refusal begins the series, which so has no increase.
+    # The first rejection creates the series, so increase() alone would miss it.
     expr: >-
       sum by (namespace) (increase(freehold_snowflake_logins_total{namespace="freehold", result="CredentialsError"}[1h]) > 0
       or freehold_snowflake_logins_total{namespace="freehold", result="CredentialsError"}
       unless freehold_snowflake_logins_total{namespace="freehold", result="CredentialsError"} offset 1h) > 0
     labels: {severity: warning}
     annotations:
-      summary: Snowflake refuses a credential
+      summary: Snowflake rejected a login
       description: >-
-        It isn't tried again before its Secret or ProviderConfig changes, or half an hour later, lest the user be locked.
-        `kubectl get providerconfigs --all-namespaces` shows which, with the reason CredentialsError.
+        To avoid locking the user, login is retried after 30 minutes or when the Secret or ProviderConfig changes.
+        Look for the reason CredentialsError in `kubectl get providerconfigs --all-namespaces`.
   - alert: FreeholdCircuitOpen
     expr: max by (namespace, provider) (freehold_snowflake_breaker_state{namespace="freehold"}) > 0
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Nothing is sent to Snowflake for ProviderConfig {{ $labels.provider }}
+      summary: The circuit breaker of ProviderConfig {{ $labels.provider }} is open
       description: >-
-        Log-ins or statements have failed again and again without an answer. A condition of the ProviderConfig says how.
+        Requests to Snowflake are paused because logins or statements repeatedly got no response. Check the
+        conditions of the ProviderConfig.
   - alert: FreeholdRateLimitSaturated
     expr: max by (namespace, account) (freehold_snowflake_rate_limit_demand{namespace="freehold"}) >= 1
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: Resources wait for the budget of account {{ $labels.account }}
+      summary: The rate limit of account {{ $labels.account }} is saturated
       description: >-
-        Raise rateLimit.perAccount of its ProviderConfigs, or lengthen their resyncInterval. More replicas don't help.
+        Increase rateLimit.perAccount or resyncInterval in its ProviderConfigs. More replicas do not help.
   - alert: FreeholdDrift
     expr: max by (namespace, kind) (freehold_drifted_resources{namespace="freehold"}) > 0
     for: 1h
     labels: {severity: info}
     annotations:
-      summary: Objects of kind {{ $labels.kind }} differ from what is declared
+      summary: Objects of kind {{ $labels.kind }} differ from their spec
       description: >-
-        They were changed from outside and stay so. The condition DriftDetected of their resources names the fields.
+        External changes were not corrected. The DriftDetected condition of each resource lists the fields.
   - alert: FreeholdDriftRecurs
     expr: sum by (namespace, kind) (increase(freehold_drift_corrections_total{namespace="freehold"}[30m])) > 0
     for: 2h
     labels: {severity: warning}
     annotations:
-      summary: Something keeps changing objects of kind {{ $labels.kind }}
+      summary: Objects of kind {{ $labels.kind }} drift repeatedly
       description: >-
-        Another tool may manage them too. Events of the reason DriftCorrected say which objects and fields.
+        Another tool may manage them too. DriftCorrected Events list the objects and fields.
   - alert: FreeholdNoRecentSuccess
     expr: max by (namespace, kind) (freehold_last_success_age_seconds{namespace="freehold"}) > 2 * 3600
     for: 15m
     labels: {severity: info}
     annotations:
-      summary: A resource of kind {{ $labels.kind }} has had no success for {{ $value | humanizeDuration }}
+      summary: A resource of kind {{ $labels.kind }} has not reconciled successfully for {{ $value | humanizeDuration }}
       description: >-
-        Its status may be out of date. Look for resources whose condition Synced is False, then at the queue's age.
+        Its status may be out of date. Look for resources whose Synced condition is False, then check the queue age.
   - alert: FreeholdDeepObservationOverdue
     expr: sum by (namespace, kind) (freehold_deep_observations_overdue{namespace="freehold"}) > 0
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: Objects of kind {{ $labels.kind }} aren't observed deeply in time
+      summary: Deep observation of kind {{ $labels.kind }} is overdue
       description: >-
-        Drift in parameters, columns and policies of {{ $value }} objects goes unnoticed. Either their reconciles fail,
-        or the budget doesn't suffice for deepResyncInterval.
+        Objects not checked for drift in parameters, columns and policies: {{ $value }}. Their reconciles are failing,
+        or the rate limit is too low for deepResyncInterval.
   - alert: FreeholdAdmissionDenials
     expr: >-
       sum by (namespace, kind, reason)
@@ -128,9 +129,9 @@ groups:
     for: 1h
     labels: {severity: info}
     annotations:
-      summary: Resources of kind {{ $labels.kind }} keep being refused ({{ $labels.reason }})
+      summary: Resources of kind {{ $labels.kind }} are repeatedly denied ({{ $labels.reason }})
       description: >-
-        Most likely a GitOps tool applies the same manifest again and again; it shows the refusal.
+        A GitOps tool is probably retrying the same manifest. Check that tool for the denial message.
   - alert: FreeholdQueueBacklog
     expr: max by (namespace, container) (freehold_workqueue_oldest_item_age_seconds{namespace="freehold"}) > 300
     for: 15m
@@ -138,25 +139,25 @@ groups:
     annotations:
       summary: Resources wait {{ $value | humanizeDuration }} for the {{ $labels.container }} controller
       description: >-
-        Unless an account's budget is exhausted, give the controller more replicas.
+        Add controller replicas, unless the rate limit of an account is saturated.
   - alert: FreeholdShardsUnassigned
     expr: sum by (namespace, container) (freehold_shards_owned{namespace="freehold"}) < 64
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The {{ $labels.container }} controller holds only {{ $value }} of its 64 shards
+      summary: The {{ $labels.container }} controller owns only {{ $value }} of its 64 shards
       description: >-
-        Nobody works on the resources of the others. `freehold doctor` checks the Leases.
+        Resources in the other shards are not reconciled. Run `freehold doctor` to check the Leases.
 - name: freehold-components
-  # The chart leaves out those of components that it doesn't run.
+  # The chart omits the alerts of disabled components.
   rules:
   - alert: FreeholdDown
     expr: absent(freehold_kubernetes_requests_total{namespace="freehold", container="webhook"})
     for: 10m
     labels: {severity: critical, container: webhook}
     annotations: &down
-      summary: No {{ $labels.container }} pod of Freehold answers
-      description: None runs, or Prometheus can't scrape any. `freehold doctor` checks the installation.
+      summary: The Freehold {{ $labels.container }} component is down
+      description: No pod is running, or Prometheus cannot scrape any. Run `freehold doctor` to check the installation.
   - alert: FreeholdDown
     expr: absent(freehold_kubernetes_requests_total{namespace="freehold", container="account"})
     for: 10m

@@ -17,9 +17,8 @@ def api_request(method: str, path: str, body: str | None = None) -> Any:
     """Send a request to the API server and return its JSON response, even for an error."""
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], int(os.environ["KUBERNETES_SERVICE_PORT"])
     tls_context = ssl.create_default_context(cafile=SERVICE_ACCOUNT_DIR / "ca.crt")
-    tls_context.verify_flags &= (
-        ~ssl.VERIFY_X509_STRICT
-    )  # CAs of older clusters lack extensions that strict mode requires
+    # The CAs of older clusters lack extensions that strict mode requires.
+    tls_context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     token = (SERVICE_ACCOUNT_DIR / "token").read_text()
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/apply-patch+yaml"}
     with closing(HTTPSConnection(host, port, context=tls_context, timeout=60)) as connection:
@@ -50,9 +49,9 @@ def webhook_errors(namespace: str, name: str) -> Iterator[str]:
     }
     body = json.dumps({"apiVersion": group, "kind": "ProviderConfig", "metadata": {"name": name}, "spec": spec})
     path = f"/apis/{group}/namespaces/{namespace}/providerconfigs/{name}?dryRun=All&fieldManager={name}"
-    message = api_request("PATCH", path, body).get("message", "what the webhook refuses was admitted")
+    message = api_request("PATCH", path, body).get("message", "an invalid ProviderConfig was admitted")
     if 'admission webhook "admission.freehold.dev" denied' not in message:
-        yield f"The API server did not hear from the webhook: {message}."
+        yield f"The API server did not reach the webhook: {message}."
 
 
 if __name__ == "__main__":
@@ -61,4 +60,4 @@ if __name__ == "__main__":
     if admission_namespace:
         errors += webhook_errors(admission_namespace, test_name)
     if errors:
-        sys.exit("\n".join([*errors, "`freehold doctor` tells why."]))
+        sys.exit("\n".join([*errors, "Run `freehold doctor` for details."]))

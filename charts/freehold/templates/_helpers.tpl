@@ -1,4 +1,4 @@
-{{/* The name that all objects of a release begin with: "freehold" where the release is called so. */}}
+{{/* Prefix of all object names: "freehold" for a release named freehold. */}}
 {{- define "freehold.fullname" -}}
 {{- if contains .Chart.Name .Release.Name -}}
 {{- .Release.Name | trunc 40 | trimSuffix "-" -}}
@@ -14,7 +14,7 @@ app.kubernetes.io/instance: {{ .root.Release.Name }}
 app.kubernetes.io/component: {{ .component }}
 {{- end -}}
 
-{{/* Labels of every object; component is left out for what belongs to none. Arguments: root, component. */}}
+{{/* Common labels. Arguments: root, and optionally component. */}}
 {{- define "freehold.labels" -}}
 app.kubernetes.io/name: {{ .root.Chart.Name }}
 app.kubernetes.io/instance: {{ .root.Release.Name }}
@@ -26,10 +26,10 @@ app.kubernetes.io/managed-by: {{ .root.Release.Service }}
 helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }}
 {{- end -}}
 
-{{/* Reference of an image. Arguments: root, image. */}}
+{{/* Image reference. Arguments: root, image. */}}
 {{- define "freehold.image" -}}
 {{- $image := .root.Values.image -}}
-{{- $registry := required "set image.registry to the registry that Freehold's images were pushed to, for example --set image.registry=registry.example.com" $image.registry -}}
+{{- $registry := required "image.registry is required; set it to the registry that hosts Freehold's images, for example --set image.registry=registry.example.com" $image.registry -}}
 {{- $name := join "/" (list $registry $image.repository .image) -}}
 {{- $digest := get $image.digest .image -}}
 {{- if $digest -}}
@@ -39,7 +39,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 {{- end -}}
 {{- end -}}
 
-{{/* The users that components of all releases in the cluster are, as a CEL list. Arguments: root, components. */}}
+{{/* Usernames of the given components in all releases, as a CEL list. Arguments: root, components. */}}
 {{- define "freehold.users" -}}
 {{- $users := list -}}
 {{- range $release := prepend (.root.Values.otherReleases | default list) (printf "%s/%s" .root.Release.Namespace (include "freehold.fullname" .root)) -}}
@@ -50,17 +50,17 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 [{{ join ", " $users }}]
 {{- end -}}
 
-{{/* The users that the controllers are, as a CEL list; other releases may have the postgres one where this has none. */}}
+{{/* Usernames of the controllers, as a CEL list. Always includes postgres, which another release may enable. */}}
 {{- define "freehold.controllers" -}}
 {{ include "freehold.users" (dict "root" . "components" (list "account" "schema" "postgres")) }}
 {{- end -}}
 
-{{/* The domains whose controllers the release runs, as a JSON list. */}}
+{{/* The enabled controllers, as a JSON list. */}}
 {{- define "freehold.domains" -}}
 {{ without (include "freehold.components" . | fromJsonArray) "webhook" | toJson }}
 {{- end -}}
 
-{{/* The components that the release runs, as a JSON list. */}}
+{{/* The enabled components, as a JSON list. */}}
 {{- define "freehold.components" -}}
 {{- $enabled := list -}}
 {{- range list "webhook" "account" "schema" "postgres" -}}
@@ -71,7 +71,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 {{ toJson $enabled }}
 {{- end -}}
 
-{{/* Metadata of an object that is named after its component. Arguments: root, component; labels, annotations if any. */}}
+{{/* Metadata of an object named after its component. Arguments: root, component, optional labels and annotations. */}}
 {{- define "freehold.metadata" -}}
 name: {{ include "freehold.fullname" .root }}-{{ .component }}
 namespace: {{ .root.Release.Namespace }}
@@ -92,7 +92,7 @@ annotations:
 {{- end }}
 {{- end -}}
 
-{{/* The hosts that ProviderConfigs may point to, separated by commas. */}}
+{{/* The hosts that ProviderConfigs can use, separated by commas. */}}
 {{- define "freehold.allowedHosts" -}}
 {{- join "," .Values.allowedHosts -}}
 {{- if .Values.emulator.enabled -}}
@@ -100,29 +100,29 @@ annotations:
 {{- end -}}
 {{- end -}}
 
-{{/* The namespaces whose Secrets Snowflake's controllers may read, as a JSON list. */}}
+{{/* The namespaces whose Secrets the Snowflake controllers can read, as a JSON list. */}}
 {{- define "freehold.secretNamespaces" -}}
 {{- $emulator := and .Values.emulator.enabled .Values.emulator.providerConfig.namespace -}}
 {{ concat (list .Release.Namespace $emulator) (.Values.secretNamespaces | default list) | compact | uniq | toJson }}
 {{- end -}}
 
-{{/* The Secret with the certificate that metrics are served with. */}}
+{{/* Name of the Secret with the metrics certificate. */}}
 {{- define "freehold.metricsSecret" -}}
 {{ .Values.metrics.tls.secretName | default (printf "%s-metrics" (include "freehold.fullname" .)) }}
 {{- end -}}
 
-{{/* The Secret in which the webhook's replicas keep certificates that they make themselves. */}}
+{{/* Name of the Secret in which the webhook stores its self-managed certificates. */}}
 {{- define "freehold.authority" -}}
 {{ include "freehold.fullname" . }}-webhook-authority
 {{- end -}}
 
-{{/* The volume that the webhook finds its certificate in. */}}
+{{/* Volume source of the webhook certificate. */}}
 {{- define "freehold.certificateVolume" -}}
 {{- $certificates := .Values.certificates -}}
 {{- if eq $certificates.mode "selfManaged" -}}
 emptyDir: {medium: Memory, sizeLimit: 1Mi}
 {{- else if eq $certificates.mode "provided" -}}
-secret: {secretName: {{ required "certificates.mode=provided needs certificates.secretName, the Secret with tls.crt and tls.key" $certificates.secretName }}}
+secret: {secretName: {{ required "certificates.mode=provided requires certificates.secretName, the Secret with tls.crt and tls.key" $certificates.secretName }}}
 {{- else -}}
 secret: {secretName: {{ include "freehold.fullname" . }}-webhook}
 {{- end -}}

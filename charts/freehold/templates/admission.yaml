@@ -19,7 +19,7 @@ metadata:
     {{- include "freehold.labels" $scope | nindent 4 }}
   {{- if and (eq .Values.certificates.mode "certManager") (not .Values.certificates.caBundle) }}
   annotations:
-    # The ca.crt of that Certificate, which is the root: renewing the leaf changes nothing here.
+    # Injects the Certificate's ca.crt, which does not change when the serving certificate is renewed.
     cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ $fullname }}-{{ empty .Values.certificates.issuerRef.name | ternary "root" "webhook" }}
   {{- end }}
 webhooks:
@@ -43,7 +43,7 @@ webhooks:
           values: {{ toJson . }}
         {{- end }}
         {{- if .Values.strictAdmission }}
-        # What brings Freehold back while no webhook answers must not wait for one.
+        # Exempt the namespaces that are needed to restore Freehold while the webhook is down.
         - key: kubernetes.io/metadata.name
           operator: NotIn
           values: [{{ .Release.Namespace }}, kube-system, kube-public, kube-node-lease]
@@ -54,7 +54,7 @@ webhooks:
       - operations: [CREATE, UPDATE]
         {{- toYaml . | nindent 8 }}
       {{- end }}
-    # No rule on DELETE or on subresources, and nothing to say about what follows.
+    # DELETE and subresources have no rule. These conditions skip the other requests that need no check.
     matchConditions:
       - name: spec-is-new
         expression: request.operation == 'CREATE' || object.metadata.generation != oldObject.metadata.generation
@@ -69,6 +69,6 @@ webhooks:
     matchPolicy: Equivalent
     sideEffects: NoneOnDryRun
     timeoutSeconds: 5
-    # In doubt it is admitted: the controllers decide by the same claims, and an outage of ours stops nobody's GitOps.
+    # Fail open by default, so that an outage does not block GitOps. The controllers enforce the same claims.
     failurePolicy: {{ .Values.strictAdmission | ternary "Fail" "Ignore" }}
 {{- end }}

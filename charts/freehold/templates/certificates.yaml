@@ -6,7 +6,7 @@
 {{- $issuer := .Values.certificates.issuerRef }}
 {{- if and $services (not $issuer.name) }}
 {{- $issuer = dict "group" "cert-manager.io" "kind" "Issuer" "name" (printf "%s-ca" $fullname) }}
-# Signs nothing but the root itself.
+# Signs only the root CA.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -17,7 +17,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# What the API server trusts. It keeps its key when it is issued again, so that no leaf is ever signed by a stranger.
+# The root CA that the API server trusts. Its key is kept on renewal, so serving certificates stay trusted.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -45,7 +45,7 @@ spec:
 {{- end }}
 {{- range $service := $services }}
 ---
-# What is served.
+# The serving certificate.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -61,7 +61,7 @@ spec:
   issuerRef: {{ toJson $issuer }}
 {{- end }}
 {{- else if and .Values.webhook.enabled (eq .Values.certificates.mode "selfManaged") }}
-# Filled in by the webhook's replicas. It is made here, for the right to create Secrets can't be had for one name alone.
+# Filled in by the webhook. It is created here because the permission to create Secrets cannot be limited to one name.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -12,7 +12,7 @@ kind: Deployment
 metadata:
   {{- include "freehold.metadata" (dict "root" $ "component" $component "labels" $values.labels "annotations" $values.annotations) | nindent 2 }}
 spec:
-  {{- /* Not set, it is whoever scales: helm would refuse to upgrade what somebody else has changed. */}}
+  {{- /* Omitted if another tool scales the Deployment, because Helm would report a conflict on upgrade. */}}
   {{- if not (or $values.autoscaling.enabled (kindIs "invalid" $values.replicas)) }}
   replicas: {{ $values.replicas }}
   {{- end }}
@@ -34,7 +34,7 @@ spec:
       serviceAccountName: {{ $fullname }}-{{ $component }}
       {{- include "freehold.nonEmpty" (dict "imagePullSecrets" $.Values.image.pullSecrets "securityContext" $values.podSecurityContext) | trim | nindent 6 }}
       {{- include "freehold.nonEmpty" (pick $values "priorityClassName" "nodeSelector" "tolerations" "affinity") | trim | nindent 6 }}
-      # A controller lets the statement that it has sent come to its end: 60 s at most.
+      # A controller waits up to 60 seconds for running statements.
       terminationGracePeriodSeconds: {{ $webhook | ternary 30 90 }}
       containers:
         - name: {{ $component }}
@@ -52,7 +52,7 @@ spec:
             {{- if not (or $webhook $postgres) }}
             - {name: SNOWFLAKE_DISABLE_PLATFORM_DETECTION, value: "true"}
             {{- end }}
-            {{- /* Server-side apply takes no name twice. */}}
+            {{- /* Server-side apply rejects duplicate names. */}}
             {{- $overridden := dict }}
             {{- range $values.extraEnv }}
             {{- $_ := set $overridden .name true }}
@@ -72,11 +72,11 @@ spec:
             - {name: health, containerPort: 8080}
             - {name: metrics, containerPort: {{ $.Values.metrics.port }}}
           {{- if $webhook }}
-          # Until every API server has learnt that this pod goes, it serves as before; then the process drains.
+          # Keep serving until all API servers have seen the endpoint removed.
           lifecycle:
             preStop: {sleep: {seconds: 5}}
           {{- end }}
-          # No probe asks Snowflake or PostgreSQL: one account that fails must not stop the work for all others.
+          # Probes do not check Snowflake or PostgreSQL, so that one failing account cannot affect the others.
           startupProbe:
             httpGet: {path: /healthz, port: health}
             periodSeconds: 1
@@ -108,7 +108,7 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
         {{- if $workload }}
-        # Not the token for the API server, which Snowflake has no business with.
+        # A separate token, so that Snowflake never receives one that the API server accepts.
         - name: snowflake
           projected:
             sources:
@@ -125,7 +125,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       {{- with $values.topologySpreadConstraints }}
-      {{- /* The pods that a rolling update replaces don't count. */}}
+      {{- /* Ignore the pods of the previous revision during a rolling update. */}}
       {{- $own := dict "labelSelector" (dict "matchLabels" $selector) "matchLabelKeys" (list "pod-template-hash") }}
       topologySpreadConstraints:
         {{- range . }}

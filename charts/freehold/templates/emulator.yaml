@@ -8,11 +8,11 @@
 {{- $selector := include "freehold.selector" $scope | fromYaml }}
 {{- $metadata := include "freehold.metadata" (merge (pick $config.metadata "labels" "annotations") $scope) | fromYaml }}
 
-{{- /* An existing namespace is left alone. One that the chart creates stays, because users add their own objects. */}}
+{{- /* An existing namespace is not changed. A created one is kept on uninstall, because users add objects to it. */}}
 {{- $existing := lookup "v1" "Namespace" "" $namespace }}
 {{- $owner := dig "metadata" "annotations" dict $existing }}
 {{- $ours := and (eq (get $owner "meta.helm.sh/release-name") .Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") .Release.Namespace) }}
-{{- /* Without a cluster, as in `helm template`, lookup finds nothing: the namespace may be someone else's. */}}
+{{- /* Without a cluster, as in `helm template`, lookup finds nothing even if the namespace exists. */}}
 {{- $missing := and (not $existing) (lookup "v1" "Namespace" "" "kube-system") }}
 {{- if and (ne $namespace .Release.Namespace) (or $missing $ours) }}
 apiVersion: v1

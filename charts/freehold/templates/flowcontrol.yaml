@@ -7,7 +7,7 @@
   serviceAccount: {name: {{ $fullname }}-{{ $domain }}, namespace: {{ $.Release.Namespace }}}
 {{- end }}
 {{- end }}
-# Requests that an admission waits for must not queue behind the very requests that wait for admission.
+# A separate priority level, so that the webhook's requests do not queue behind the requests that it is admitting.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
 metadata:
@@ -44,7 +44,7 @@ spec:
       resourceRules:
         - {apiGroups: [freehold.dev], resources: [claims], verbs: ["*"], clusterScope: true}
 ---
-# A member that can't renew its Lease in time has to stop.
+# Lease requests have priority, because a replica stops if it cannot renew its Lease in time.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
 metadata:
@@ -63,5 +63,5 @@ spec:
           resources: [leases]
           verbs: ["*"]
           namespaces: [{{ .Release.Namespace }}]
-          # Those of other releases are looked for in all namespaces.
+          # The Leases of other releases are listed across all namespaces.
           clusterScope: true

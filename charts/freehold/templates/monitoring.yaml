@@ -25,7 +25,7 @@ metadata:
     freehold.dev/scrape: metrics
 spec:
   clusterIP: None
-  # A process that isn't ready has the more to tell.
+  # Scrape unready pods too.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: {{ .Chart.Name }}
@@ -58,7 +58,7 @@ spec:
         ca: {secret: {name: {{ include "freehold.metricsSecret" . }}, key: ca.crt}}
       {{- end }}
       {{- if $metrics.authentication }}
-      # Prometheus' own token, which is renewed; `authorization` would need one that never expires, in a Secret.
+      # Use the rotated token of Prometheus. `authorization` would require a long-lived token in a Secret.
       bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
       {{- end }}
 {{- end }}
@@ -75,7 +75,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- /* Prometheus' own templates are full of braces, so the rules are a file, written for the namespace freehold. */}}
+  {{- /* The rules are in a separate file because Prometheus templates use the same delimiters as Helm. */}}
   {{- $alerts := .Files.Get "files/alerts.yaml" | replace `namespace="freehold"` (printf "namespace=%q" .Release.Namespace) }}
   groups:
     {{- range (fromYaml $alerts).groups }}

@@ -1,6 +1,6 @@
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
-{{- /* Revocation of Snowflake's certificates is asked for by plain HTTP. */}}
+{{- /* Certificate revocation checks for Snowflake use plain HTTP. */}}
 {{- $snowflake := list 443 80 }}
 {{- range include "freehold.allowedHosts" . | splitList "," }}
 {{- with regexFind ":[0-9]+$" . }}
@@ -33,7 +33,7 @@ spec:
       {{- end }}
     {{- end }}
   egress:
-    # DNS, traces, the API server, and what the component manages.
+    # DNS, traces, the API server, and Snowflake or PostgreSQL.
     - ports:
         - {port: 53, protocol: UDP}
         {{- range concat (list 53 4318) ($policy.apiServerPorts | default list) (get $reaches $component) | toStrings | uniq }}

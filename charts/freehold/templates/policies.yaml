@@ -1,6 +1,6 @@
 {{- $fullname := include "freehold.fullname" . }}
 {{- $labels := include "freehold.labels" (dict "root" .) }}
-# Whether anything is created, altered or dropped comes from claims, so no right of a user reaches them.
+# Claims decide what is created, altered or dropped, so users cannot write them regardless of RBAC.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -24,7 +24,7 @@ spec:
         && (request.operation != 'UPDATE' || (object.spec == oldObject.spec
           && ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(
             field, dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field])))
-    # Kubernetes' own controllers end deletions in the foreground, and store anew what was stored in an older form.
+    # Kubernetes controllers complete foreground deletions and migrate storage versions.
     - name: housekeeping
       expression: >-
         request.operation == 'UPDATE' && request.userInfo.username.startsWith('system:serviceaccount:kube-system:')
@@ -44,27 +44,27 @@ spec:
         && !has(variables.claim.spec.progress)
     - name: kept
       expression: >-
-        object.spec.?evidence == oldObject.spec.?evidence
-        && object.spec.?mark == oldObject.spec.?mark
+        object.spec.?ownership == oldObject.spec.?ownership
+        && object.spec.?createAttempt == oldObject.spec.?createAttempt
         && object.spec.?intent == oldObject.spec.?intent
         && object.spec.?progress == oldObject.spec.?progress
-        && object.spec.?listing == oldObject.spec.?listing
+        && object.spec.?retention == oldObject.spec.?retention
   validations:
     - expression: >-
         variables.controller || variables.webhook || request.operation == 'DELETE'
         || variables.restorer || variables.housekeeping
-      message: claims are written by Freehold alone; who wants an object that is claimed asks its owner, who may delete the resource that holds it
+      message: only Freehold can write claims; to take over a claimed object, ask its owner to delete the resource that holds the claim
       reason: Forbidden
     - expression: >-
         !variables.webhook || request.operation == 'DELETE'
         || (variables.newHolder ? variables.blank : variables.kept)
-      message: the webhook never writes evidence, mark, intent or progress; it clears them together with a change of holder, and only then
+      message: the webhook cannot write ownership, createAttempt, intent or progress; it must clear them when, and only when, it changes the holder
       reason: Forbidden
-    # The generation counts changes: a claim that was cleared, or has changed hands, is not as it was created.
+    # A claim that was cleared or transferred has a generation above 1.
     - expression: >-
         !variables.webhook || request.operation != 'DELETE'
         || (variables.blank && oldObject.metadata.generation == 1)
-      message: the webhook only gives back a claim as it was created, never one that has, or had, evidence, mark, intent or progress
+      message: the webhook can delete only an unmodified claim without ownership, createAttempt, intent or progress
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -77,7 +77,7 @@ spec:
   policyName: {{ $fullname }}-claims
   validationActions: [Deny]
 ---
-# Identities are computed from the account that a log-in has proved, so nobody may claim names in one by saying so.
+# Identities are computed from status.account. A user who could write it could claim names in any account.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -96,7 +96,7 @@ spec:
     - expression: >-
         request.userInfo.username in {{ include "freehold.users" (dict "root" . "components" (list "account")) }}
         || object.?status.?account == oldObject.?status.?account
-      message: status.account is what a log-in has proved; Freehold's account controller alone writes it
+      message: only Freehold's account controller can write status.account, which it verifies by logging in
       reason: Forbidden
     - expression: >-
         !(request.userInfo.username in {{ include "freehold.controllers" . }})
@@ -104,7 +104,7 @@ spec:
         || (object.?status.orValue({}).all(field, field == 'recentDrops'
               || object.status[?field] == oldObject.?status[?field])
             && oldObject.?status.orValue({}).all(field, field == 'recentDrops' || field in object.?status.orValue({})))
-      message: of a ProviderConfig's status the other controllers write recentDrops alone
+      message: controllers other than the account controller can write only status.recentDrops of a ProviderConfig
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -117,8 +117,8 @@ spec:
   policyName: {{ $fullname }}-accounts
   validationActions: [Deny]
 ---
-# A Lease of such a name tells the controllers that another release is at work, and they wait for it to end. Whoever may
-# edit a namespace may write Leases there, so it takes a right that tenants lack, and every release has.
+# A Lease with one of these names makes the controllers wait for another release. Any namespace editor can write Leases,
+# so require a permission that every release has and tenants lack.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -139,7 +139,7 @@ spec:
         operations: [CREATE, UPDATE]
   validations:
     - expression: authorizer.group('freehold.dev').resource('claims').check('update').allowed()
-      message: a Lease of this name would stop Freehold's controllers in the whole cluster; give yours another name
+      message: this Lease name is reserved, because it would stop Freehold's controllers cluster-wide; use another name
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

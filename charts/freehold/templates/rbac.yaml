@@ -18,7 +18,7 @@ metadata:
 rules:
   {{- toYaml (get $permissions $component) | nindent 2 }}
   {{- if $.Values.metrics.authentication }}
-  # Who asks for metrics, and whether they may.
+  # Authenticate and authorize metrics requests.
   - apiGroups: [authentication.k8s.io]
     resources: [tokenreviews]
     verbs: [create]
@@ -27,22 +27,22 @@ rules:
     verbs: [create]
   {{- end }}
   {{- if eq $component "postgres" }}
-  # CloudNativePG and Barman's plugin may be installed later, and be gone again.
+  # CloudNativePG and the Barman Cloud plugin can be installed or removed at any time.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     verbs: [list, watch]
-  # kopf watches nothing in one of watchNamespaces before it has seen that it is there.
+  # kopf watches a namespace only after it has seen that the namespace exists.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [list, watch]
   {{- else }}
-  # Their labels decide which ProviderConfigs may be used from them.
+  # Namespace labels determine which ProviderConfigs a namespace can use.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: {{ eq $component "webhook" | ternary "[get]" "[get, list, watch]" }}
   {{- end }}
   {{- if eq $component "webhook" }}
-  # It is ready only when its own configuration trusts the certificate that it serves{{ if $selfManaged }}, and sees to that itself{{ end }}.
+  # The webhook is ready only if its configuration trusts its certificate. In selfManaged mode it writes the CA bundle.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [{{ $fullname }}]
@@ -51,7 +51,7 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
-  # Of other releases, so that no two work in one namespace.
+  # Detect other releases that watch the same namespaces.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     resourceNames: [freehold-{{ $component }}]
@@ -71,7 +71,7 @@ subjects:
 {{- $labels := include "freehold.labels" (dict "root" .) }}
 {{- range $role := list "view" "edit" "admin" }}
 ---
-# Whoever has the role of this name in a namespace has these rights there too. Each can also be bound by itself.
+# Aggregated into the built-in role of the same name. It can also be bound directly.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -84,9 +84,9 @@ rules:
 {{- end }}
 {{- range $role := list "claims-view" "claims-admin" "sqlstatements-edit" "postgresclusterclasses-edit" }}
 ---
-# Claims say what every namespace owns, and who deletes one takes an object from its owner: both are for those alone whom
-# an administrator binds to these. Who may declare SQLStatements has all rights of a ProviderConfig's role, and who may
-# declare PostgresClusterClasses says where clusters of all namespaces run and keep their backups.
+# Not aggregated, so an administrator must bind these roles. Claims reveal the objects of all namespaces, and deleting
+# one removes ownership. SQLStatements have all privileges of a ProviderConfig's role. PostgresClusterClasses determine
+# where the clusters of all namespaces run and store backups.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -105,8 +105,7 @@ subjects:
   {{- end }}
 {{- end }}
 ---
-# Leases say which member of a domain works on which shard, and which process logs in as a user of Snowflake. Those
-# of lost members, and of log-ins, are deleted once nobody needs them.
+# Leases assign shards to replicas and serialize logins per Snowflake user. Unused Leases are deleted.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -130,8 +129,8 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}
 {{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
 {{- if or .Values.crds.enabled (not .Values.otherReleases) }}
 ---
-# What a namespace grants to have its Secrets read, by a RoleBinding of this name: the chart's in its own and in
-# secretNamespaces, elsewhere the owner's. Only finalizers are written, so that neither goes before what needs it.
+# A RoleBinding of this name lets Freehold read the Secrets of a namespace. The chart creates it in the release
+# namespace and in secretNamespaces. `patch` is used only for finalizers, which protect the Secret and the RoleBinding.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -164,8 +163,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: freehold
 {{- if .Values.fieldExports.enabled }}
 {{- if or .Values.crds.enabled (not .Values.otherReleases) }}
 ---
-# What a namespace grants to have FieldExports written there, by a RoleBinding of this name: here the release's own,
-# elsewhere whoever owns the namespace.
+# A RoleBinding of this name lets FieldExports write to a namespace. The chart creates it only in the release namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -191,8 +189,8 @@ subjects:
 {{- end }}
 {{- if .Values.postgres.enabled }}
 ---
-# What is made for PostgreSQL's kinds, beside them: objects of CloudNativePG and of Barman's plugin, Secrets with passwords
-# and ConfigMaps with endpoints. It holds where the controller works: in watchNamespaces, or everywhere.
+# Child objects of the PostgreSQL kinds: CloudNativePG and Barman Cloud objects, password Secrets and endpoint
+# ConfigMaps. Bound in watchNamespaces, or cluster-wide if that is empty.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -201,7 +199,7 @@ metadata:
     {{- $labels | nindent 4 }}
 rules:
   {{- get $permissions "postgres-made" | toYaml | nindent 2 }}
-  # A switchover is asked for there, as `kubectl cnpg promote` does.
+  # Request a switchover, as `kubectl cnpg promote` does.
   - apiGroups: [postgresql.cnpg.io]
     resources: [clusters/status]
     verbs: [patch]

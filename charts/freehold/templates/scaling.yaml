@@ -9,7 +9,7 @@ metadata:
   {{- include "freehold.metadata" $scope | nindent 2 }}
 spec:
   maxUnavailable: {{ $values.podDisruptionBudget.maxUnavailable }}
-  # A replica that isn't ready serves nobody, so it holds up no node that is drained.
+  # An unready replica must not block a node drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

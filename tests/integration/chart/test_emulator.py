@@ -80,7 +80,10 @@ def test_existing_namespace_is_not_adopted(release: Release) -> None:
 @pytest.mark.parametrize(
     ("values", "message"),
     [
-        ("account.enabled=false,schema.enabled=false,postgres.enabled=true", "emulator.enabled needs account.enabled"),
+        (
+            "account.enabled=false,schema.enabled=false,postgres.enabled=true",
+            "emulator.enabled requires account.enabled",
+        ),
         ("account.replicas=0", "account.replicas above 0"),
         ("watchNamespaces={team}", "set emulator.providerConfig.namespace to one of watchNamespaces"),
         ("emulator.providerConfig.namespace=Data", "/emulator/providerConfig/namespace"),

@@ -229,7 +229,7 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
         '{"status": {"heldSecret": "held"}}',
     )
     team.apply_provider("ANNA", "held", rateLimit=None, resyncInterval="1h")
-    team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} by hand")
+    team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} manually")
     team.kubectl("patch", "secret/held", "--type=merge", "-p", '{"metadata": {"finalizers": null}}')
     wait_until(
         lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "the metric to be removed"

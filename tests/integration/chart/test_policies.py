@@ -38,7 +38,7 @@ PROTECTED_FIELDS = {
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
 OTHER_HOLDER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
 
-CLAIM_DENIAL = "claims are written by Freehold alone"
+CLAIM_DENIAL = "only Freehold can write claims"
 CLAIM = f"{CLAIMS}/{'a' * 52}"
 PROVIDERS = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/providerconfigs"
 PROVIDER_PATH = f"{PROVIDERS}/proven"
@@ -224,9 +224,9 @@ def test_webhook_must_clear_protected_fields_when_changing_holder(release: Relea
 @pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Release, part: str) -> None:
     assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
-    assert "only gives back a claim as it was created" in try_delete_as_webhook(release)
+    assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
     assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
-    assert "only gives back a claim as it was created" in try_delete_as_webhook(release)
+    assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
 
 
 def test_webhook_can_delete_unmodified_claim(release: Release) -> None:
@@ -283,7 +283,7 @@ def try_apply_status(release: Release, user: str, **status: object) -> str:
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 def test_users_cannot_forge_verified_account(release: Release, user: str) -> None:
     forged = {"status": {"account": {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}}}
-    assert "account controller alone writes it" in try_patch(release, user, forged, f"{PROVIDER_PATH}/status")
+    assert "account controller can write status.account" in try_patch(release, user, forged, f"{PROVIDER_PATH}/status")
     api = release.api(user)
     patched_config = api.patch(PROVIDER_PATH, forged)
     assert "account" not in patched_config.get("status", {})
@@ -297,7 +297,7 @@ def test_users_cannot_forge_verified_account(release: Release, user: str) -> Non
 @pytest.mark.usefixtures("provider_config")
 def test_only_account_controller_can_write_verified_account(release: Release) -> None:
     account = {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}
-    assert "account controller alone writes it" in try_apply_status(release, ADMINISTRATOR, account=account)
+    assert "account controller can write status.account" in try_apply_status(release, ADMINISTRATOR, account=account)
     assert try_apply_status(release, SCHEMA, account=account)
     assert not try_apply_status(release, ACCOUNT, account=account)
     assert try_apply_status(release, ADMINISTRATOR, account=account | {"key": "R.OTHER"})
@@ -311,7 +311,7 @@ def test_other_controllers_can_only_write_recent_drops_in_provider_status(
 ) -> None:
     assert not try_apply_status(release, ACCOUNT, role="R", version="1")
     denial = try_apply_status(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other)
-    assert ("write recentDrops alone" in denial) == bool(other)
+    assert ("can write only status.recentDrops" in denial) == bool(other)
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ def test_controller_replicas_are_unset_by_default(release: Release) -> None:
         ("image.digest.webhook=latest", "/image/digest/webhook"),
         ("certificates.duration=90d", "/certificates/duration"),
         ("certificates.mode=none", "/certificates/mode"),
-        ("certificates.mode=provided", "certificates.mode=provided needs certificates.secretName"),
+        ("certificates.mode=provided", "certificates.mode=provided requires certificates.secretName"),
         ("certificates.caBundle=/etc/ca.crt", "/certificates/caBundle"),
         ("claimRestorers={it's}", "/claimRestorers/0"),
         ("conflictDetail=all", "/conflictDetail"),
@@ -55,7 +55,7 @@ def test_controller_replicas_are_unset_by_default(release: Release) -> None:
         ("allowedHosts={.example.com:99999}", "/allowedHosts/0"),
         ("image.registry=https://registry.example.com", "/image/registry"),
         ("image.registry=registry.example.com/", "/image/registry"),
-        ("image.registry=", "set image.registry to the registry that Freehold's images were pushed to"),
+        ("image.registry=", "image.registry is required; set it to the registry that hosts Freehold's images"),
     ],
 )
 def test_invalid_value_is_rejected_by_name(release: Release, value: str, message: str) -> None:

@@ -126,8 +126,8 @@ def test_overlapping_release_starts_only_after_first_stops(
     wider.launch()
     try:
         message = (
-            f"the release in namespace {NAMESPACE} works in namespace team-1: "
-            "give each release watchNamespaces of its own"
+            f"the release in namespace {NAMESPACE} already watches namespace team-1. "
+            "Set separate watchNamespaces for each release."
         )
         wait_until(
             lambda: wider.unready_reason() == f"{message}\n",
@@ -135,7 +135,7 @@ def test_overlapping_release_starts_only_after_first_stops(
             "the controller to become unready",
             wider.log.read_text,
         )
-        assert f"this process can't work: {message}" in wider.log.read_text()
+        assert f"cannot start reconciling: {message}" in wider.log.read_text()
         wait_until(
             lambda: message in event_messages("NamespacesTaken", first.team), DEADLINE, "an Event", wider.log.read_text
         )

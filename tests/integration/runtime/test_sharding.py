@@ -215,7 +215,7 @@ def test_replica_frozen_at_fence_sends_only_statement_that_already_passed(
     scenario.resume(replica, frozen_at)
     scenario.apply_and_wait(side, "last")
     # Cancellation would often stop the statement too, so check that the fence stopped it.
-    fenced = f"another process takes over kind=DatabaseRole namespace=team resource={side}"
+    fenced = f"another replica will take over kind=DatabaseRole namespace=team resource={side}"
     assert side == "after" or fenced in replica.log.read_text()
     late = scenario.violations()
     assert len(late) <= max_late
@@ -272,7 +272,9 @@ def test_after_kill_only_create_with_unknown_outcome_is_delayed(scenario: Shardi
     scenario.emulator.fault("^CREATE DATABASE ROLE", "hang")
     scenario.apply("killed", "first")
     scenario.sender("CREATE", "killed").kill()
-    scenario.tenant.wait_for_reason("DatabaseRole", "killed", "ReconcileError", containing="may still be running")
+    scenario.tenant.wait_for_reason(
+        "DatabaseRole", "killed", "ReconcileError", containing="another replica may still be running"
+    )
     scenario.tenant.apply("DatabaseRole", "neighbour", spec={"name": "NEIGHBOUR", "databaseName": "killed"})
     scenario.apply_and_wait("killed", "first")
     lost, sibling, *_, again = scenario.statements("CREATE", "killed")
@@ -290,4 +292,4 @@ def test_terminated_replica_aborts_and_releases_shards_and_clock_jump_exits(scen
     assert not scenario.violations()
     second.send_signal(signal.SIGUSR1)
     scenario.group.until(lambda: second.exit_code is not None, "the process to exit")
-    assert "the clock has jumped by 60 s" in second.log.read_text()
+    assert "the clock jumped by 60 s" in second.log.read_text()

@@ -32,7 +32,7 @@ def backoff_predicate(controller: ControllerProcess, namespace: str, kind: str, 
 
     def in_backoff() -> bool:
         fields = f"kind={kind} namespace={namespace} resource={name}"
-        tried = [line for line in controller.log.read_text().splitlines() if "tried again" in line and fields in line]
+        tried = [line for line in controller.log.read_text().splitlines() if "be retried" in line and fields in line]
         return len(tried) >= 5
 
     return in_backoff
@@ -82,7 +82,7 @@ def test_reference_target_in_other_namespace_enqueues_referrer(
         "providerRef": {"name": "default", "namespace": tenant.namespace},
     }
     other_tenant.apply("Schema", "s", spec=spec)
-    message = f"Database {tenant.namespace}/db in spec.databaseRef isn't ready: ResourceAlreadyExists"
+    message = f"Database {tenant.namespace}/db in spec.databaseRef is not ready: ResourceAlreadyExists"
     other_tenant.wait_for_reason("schema", "s", "DependencyNotReady", "ReferencesResolved", containing=message)
     in_backoff = backoff_predicate(controllers["schema"], other_tenant.namespace, "Schema", "s")
     wait_until(in_backoff, DEADLINE, "the schema's reconciles to stop", other_tenant.describe)

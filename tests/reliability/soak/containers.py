@@ -26,7 +26,12 @@ _FINAL_SAMPLES = 5
 
 _MAX_GROWTH = 0.1
 
-_UNHANDLED = ("Traceback (most recent call last)", "was never retrieved", "was never awaited", "work goes on although")
+_UNHANDLED = (
+    "Traceback (most recent call last)",
+    "was never retrieved",
+    "was never awaited",
+    "after the Lease was lost",
+)
 """Log fragments that indicate an unhandled exception or a reconcile that continued after cancellation."""
 
 _ASYNCIO_EXIT_NOISE = "Exception ignored in: <function _SelectorTransport.__del__"

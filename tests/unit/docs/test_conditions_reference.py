@@ -12,19 +12,9 @@ PAGE = (ROOT / "docs/reference/conditions.md").read_text()
 REASONS = (ROOT / "docs/reference/reasons.md").read_text()
 
 INTERNAL_KEYS = {
-    "assignment",
-    "controller",
+    *("claim", "in-use", "holder", "owner", "owner-uid", "retained-from", "extensions", "schemas", "rotated"),
+    *("controller", "assignment", "assignment-uid", "draining", "watch-namespaces", "rate-shares", "lock", "lock-data"),
     "emulator",
-    "follows",
-    "leaving",
-    "rate-shares",
-    "claim",
-    "in-use",
-    "holder",
-    "note",
-    "owner",
-    "turn",
-    "watch-namespaces",
 }
 """Finalizers, labels and annotations that Freehold sets for itself."""
 
@@ -71,12 +61,13 @@ def test_every_postgres_condition_and_reason_is_documented() -> None:
 
 
 def test_every_annotation_is_documented() -> None:
-    # The page covers only Snowflake kinds, so skip the PostgreSQL sources.
+    """Annotations of the Snowflake kinds are on the conditions page, and those of PostgreSQL are in its guide."""
     sources = [
         path.read_text()
         for folder in ("shared", "controllers", "webhook")
         for path in ROOT.glob(f"{folder}/src/**/*.py")
         if "postgres" not in path.parts
     ]
+    pages = PAGE + (ROOT / "docs/guides/postgresql.md").read_text()
     used = {word for text in sources for word in re.findall(r'"freehold\.dev/([a-z-]+)"', text)}
-    assert set(re.findall(r"^\| `freehold\.dev/([a-z-]+)", PAGE, re.MULTILINE)) == used - INTERNAL_KEYS
+    assert set(re.findall(r"^\| `freehold\.dev/([a-z-]+)", pages, re.MULTILINE)) == used - INTERNAL_KEYS

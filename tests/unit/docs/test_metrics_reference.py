@@ -32,6 +32,7 @@ def test_table_is_well_formed(rows: dict[str, list[str]]) -> None:
 
 def test_guides_mention_only_existing_metrics(rows: dict[str, list[str]]) -> None:
     guides = " ".join(path.read_text() for path in ROOT.glob("docs/**/*.md"))
-    mentioned = set(re.findall(r"`(freehold_\w+)`", guides))
+    packages = {path.name for path in ROOT.glob("*/src/freehold_*")}
+    mentioned = set(re.findall(r"`(freehold_\w+)`", guides)) - packages
     assert mentioned
     assert mentioned <= rows.keys()

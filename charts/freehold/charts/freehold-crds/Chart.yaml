@@ -1,6 +1,6 @@
 apiVersion: v2
 name: freehold-crds
-description: Freehold's CustomResourceDefinitions. Part of the chart freehold, and installable alone
+description: Freehold's CustomResourceDefinitions. Included in the freehold chart, and can be installed separately
 type: application
 version: 0.1.0
 appVersion: 0.1.0

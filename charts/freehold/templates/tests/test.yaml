@@ -1,4 +1,4 @@
-{{- /* `helm test`. Its rights are there only while it runs; a pod that has failed stays, for its log. */}}
+{{- /* `helm test`. Its permissions exist only while it runs. A failed pod is kept for its logs. */}}
 {{- $fullname := include "freehold.fullname" . }}
 {{- $name := printf "%s-test" $fullname }}
 {{- $deployments := list }}
@@ -7,7 +7,7 @@
 {{- end }}
 {{- $reads := dict "apiGroups" (list "apps") "resources" (list "deployments") "resourceNames" $deployments "verbs" (list "get") }}
 {{- $rules := dict .Release.Namespace (list $reads) }}
-{{- /* A namespace that the webhook is asked about, if there is one: strict admission leaves out the release's own. */}}
+{{- /* A namespace that the webhook covers, if any. strictAdmission exempts the release namespace. */}}
 {{- $admittedIn := "" }}
 {{- if and .Values.webhook.enabled (ne (toString .Values.webhook.replicas) "0") }}
 {{- $namespaces := .Values.watchNamespaces | default (list .Release.Namespace "default") }}
@@ -44,7 +44,7 @@ metadata: {{ merge (dict "annotations" (dict "helm.sh/hook-weight" "1")) $metada
 spec:
   restartPolicy: Never
   serviceAccountName: {{ $name }}
-  # It runs where and as the webhook does.
+  # Use the webhook's scheduling and security settings.
   {{- include "freehold.nonEmpty" (dict "imagePullSecrets" .Values.image.pullSecrets "securityContext" .Values.webhook.podSecurityContext) | trim | nindent 2 }}
   {{- include "freehold.nonEmpty" (pick .Values.webhook "nodeSelector" "tolerations") | trim | nindent 2 }}
   containers:

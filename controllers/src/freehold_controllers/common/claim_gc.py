@@ -27,13 +27,13 @@ MIN_CHECK_INTERVAL = timedelta(seconds=0.2)
 
 _UNCLAIMED_RESOURCES = Gauge(
     "freehold_unclaimed_resources",
-    "Resources that hold no claim, although they ask for an object, by kind.",
+    "Resources that declare an object but do not hold its claim, by kind.",
     ["kind"],
     registry=REGISTRY,
 )
 _ORPHANED_CLAIMS = Gauge(
     "freehold_orphaned_claims",
-    "Claims that stay without their resource, since they tell whose an object is, by kind.",
+    "Claims whose resource no longer exists and that are kept because they record ownership, by kind.",
     ["kind"],
     registry=REGISTRY,
 )
@@ -103,9 +103,9 @@ class ClaimCollector:
             await asyncio.sleep(pause)
             try:
                 if await garbage_collect(self.store, name):
-                    _log.info("claim %s bound nobody, and told of no object: it was removed", name)
+                    _log.info("deleted unused claim %s", name)
             except (ApiError, ValueError) as error:
-                _log.info("claim %s can't be looked at now: %s", name, error)
+                _log.info("cannot check claim %s: %s", name, error)
         await asyncio.sleep(pause)
 
     def compute_stats(self, resources: Mapping[ResourceType, Collection[Object]]) -> ClaimStats:

@@ -12,8 +12,8 @@ from freehold.telemetry.metrics import CallbackGauge, GaugeSamples
 
 _LAST_SUCCESS_AGE = CallbackGauge(
     "freehold_last_success_age_seconds",
-    "Longest time that a resource of this process has gone without a successful reconcile, by kind; at most since the "
-    "process took it on. Resources that wait on purpose, such as paused ones, don't count.",
+    "Longest time since the last successful reconcile of a resource, or since this process became responsible for it, "
+    "by kind. Excludes resources that wait intentionally, such as paused ones.",
     ["kind"],
 )
 _DEEP_OBSERVATIONS_OVERDUE = CallbackGauge(

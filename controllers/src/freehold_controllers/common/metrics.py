@@ -12,11 +12,11 @@ from freehold_controllers.common.status import DRIFT_DETECTED, READY
 
 _RESOURCES = CallbackGauge(
     "freehold_resources",
-    "Resources by kind, and by status and reason of their condition Ready (empty: not reconciled yet).",
+    "Resources by kind, and by status and reason of the Ready condition. Both are empty before the first reconcile.",
     ["kind", "ready", "reason"],
 )
 _DRIFTED = CallbackGauge(
-    "freehold_drifted_resources", "Resources whose condition DriftDetected holds, by kind.", ["kind"]
+    "freehold_drifted_resources", "Resources whose DriftDetected condition is True, by kind.", ["kind"]
 )
 
 _KNOWN_REASONS = frozenset(Reason)

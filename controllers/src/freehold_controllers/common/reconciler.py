@@ -118,10 +118,10 @@ def deletion_blocked(blocked: Blocked, *, read_only: bool) -> Blocked:
 
     The hint is omitted in ReadOnly mode, where finalizers are never removed.
     """
-    message = f"not dropped yet: {blocked.message}"
+    message = f"Deletion is blocked: {blocked.message}"
     if not read_only:
         message = (
-            f"{message.removesuffix('.')}. To delete the resource and leave the object behind, set the annotation "
+            f"{message.removesuffix('.')}. To delete the resource and keep the object, set the annotation "
             'freehold.dev/abandon-on-delete: "true"'
         )
     return replace(blocked, message=message, keeps_ready=False, condition=DELETE_BLOCKED)

@@ -75,8 +75,9 @@ class SecretCache:
         reflector = await self._get_reflector(dependent, namespace, name)
         if isinstance(reflector.failure, Forbidden):
             raise self._denied(
-                f"Freehold may not read Secret {namespace}/{name}: bind the ClusterRole {SECRETS_ROLE_BINDING} to the "
-                f"service accounts of its controllers by a RoleBinding {SECRETS_ROLE_BINDING} in namespace {namespace}"
+                f"Freehold cannot read Secret {namespace}/{name}. Create RoleBinding {SECRETS_ROLE_BINDING} in "
+                f"namespace {namespace} to bind ClusterRole {SECRETS_ROLE_BINDING} to the controllers' service "
+                "accounts."
             )
         secret = reflector.store.get((namespace, name))
         if secret is None:
@@ -105,7 +106,7 @@ class SecretCache:
             async with asyncio.timeout(_SYNC_TIMEOUT_SECONDS):
                 await reflector.attempted.wait()
         if not reflector.synced.is_set() and not isinstance(reflector.failure, Forbidden):
-            raise reflector.failure or ApiError(0, "", f"Secret {namespace}/{name}: the API server doesn't answer")
+            raise reflector.failure or ApiError(0, "", f"Secret {namespace}/{name}: no response from the API server")
         return reflector
 
     def _start_watch(self, namespace: str, name: str) -> Reflector:

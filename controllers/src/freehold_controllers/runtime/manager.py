@@ -236,7 +236,7 @@ class Manager:
 
     def _start(self, reflector: Reflector) -> None:
         if self._tasks is None:
-            raise RuntimeError("only a running process can watch")
+            raise RuntimeError("cannot start a watch before the manager is running")
         # The watch outlives the reconcile that may have started it, so it must not inherit its priority or tenant.
         self._running[reflector] = self._tasks.create_task(reflector.run(), context=Context())
 
@@ -300,11 +300,11 @@ class Manager:
 
     def _sync_error(self) -> str | None:
         missing = [
-            f"{reflector.path.plural} ({reflector.failure or 'being listed'})"
+            f"{reflector.path.plural} ({reflector.failure or 'list in progress'})"
             for reflector in self._watches.values()
             if not reflector.synced.is_set()
         ]
-        return f"not listed yet: {', '.join(missing)}" if missing else None
+        return f"caches not synced: {', '.join(missing)}" if missing else None
 
 
 def tune_interpreter() -> None:

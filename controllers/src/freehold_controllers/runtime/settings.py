@@ -49,16 +49,14 @@ class ManagerSettings:
 class ControllerOptions:
     """Command-line options shared by all controllers."""
 
-    namespace: Annotated[str, typer.Option(help="Namespace of the installation, where its Leases live.")]
-    watch_namespaces: Annotated[
-        str, typer.Option(help="Namespaces to work in, separated by commas; all by default.")
-    ] = ""
-    identity: Annotated[str, typer.Option(help="This process among its equals, for example the pod.")] = ""
-    lease_duration: Annotated[int, typer.Option(min=1, help="Seconds until others take over from a lost process.")] = 15
-    resync_interval: Annotated[int, typer.Option(min=1, help="Seconds between observations without a reason.")] = 300
+    namespace: Annotated[str, typer.Option(help="Namespace of the release, which contains its Leases.")]
+    watch_namespaces: Annotated[str, typer.Option(help="Comma-separated namespaces to watch. Defaults to all.")] = ""
+    identity: Annotated[str, typer.Option(help="Unique name of this replica, such as the pod name.")] = ""
+    lease_duration: Annotated[int, typer.Option(min=1, help="Seconds until a failed replica loses its shards.")] = 15
+    resync_interval: Annotated[int, typer.Option(min=1, help="Seconds between periodic reconciles.")] = 300
     workers: Annotated[
         int,
-        typer.Option(min=1, help="Resources of one provider that are reconciled at a time; an eighth more are spare."),
+        typer.Option(min=1, help="Concurrent reconciles per provider. An eighth more workers are kept in reserve."),
     ] = 32
 
     def settings(self, domain: Domain, endpoints: Endpoints) -> ManagerSettings:

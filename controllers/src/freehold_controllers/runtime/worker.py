@@ -162,14 +162,14 @@ async def _try_reconcile(item: WorkItem, reconcile: Reconcile) -> ReconcileOutco
             return await reconcile(item.key, item.not_before)
     except RetryableError as error:
         # The condition and the Event report this once. A higher log level would repeat it on every retry.
-        _log.debug("to be tried again: %s", error)
+        _log.debug("reconcile will be retried: %s", error)
         return _Failed(_DELAYED_RETRY_FAILURES if error.delay_first_retry else 0)
     except Conflict as error:
-        _log.info("somebody else wrote at the same time, it begins anew: %s", error)
+        _log.info("write conflict, retrying: %s", error)
     except (ApiError, NotActive) as error:
-        _log.warning("the reconcile ended early: %s", error)
+        _log.warning("reconcile aborted: %s", error)
     except Exception:
-        _log.exception("the reconcile failed")
+        _log.exception("reconcile failed")
     return _Failed()
 
 

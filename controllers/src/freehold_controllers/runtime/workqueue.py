@@ -66,15 +66,15 @@ class ParkedKeys:
         return keys
 
 
-_READY = Gauge("freehold_workqueue_depth", "Keys that wait for a worker.", ["priority"], registry=REGISTRY)
+_READY = Gauge("freehold_workqueue_depth", "Resources waiting for a worker.", ["priority"], registry=REGISTRY)
 _AGE = Gauge(
     "freehold_workqueue_oldest_item_age_seconds",
-    "How long the oldest ready key has waited for a worker.",
+    "Longest time that a queued resource has been waiting for a worker.",
     registry=REGISTRY,
 )
 _WAIT = Histogram(
     "freehold_workqueue_queue_duration_seconds",
-    "Time from ready to a worker.",
+    "Time that a resource waited in the queue for a worker.",
     ["priority"],
     buckets=(0.01, 0.1, 0.5, 1, 5, 10, 30, 60, 300),
     registry=REGISTRY,
@@ -205,14 +205,14 @@ class WorkQueue:
         now = self._clock()
         for key, started in self._started_at.items():
             if now - started > STALLED_WORKER_SECONDS:
-                return f"the queue is stalled: a reconcile of a {key.kind} hasn't ended for {now - started:.0f} s"
+                return f"the queue is stalled: a {key.kind} reconcile has been running for {now - started:.0f} s"
         self._promote_due()
         if self._closed or self._ready.peek() is None:
             self._idle_since = None
         elif self._idle_since is None:
             self._idle_since = now
         elif (waited := now - self._idle_since) > STALLED_QUEUE_SECONDS:
-            return f"the queue is stalled: keys are ready and workers are free, but none was taken for {waited:.0f} s"
+            return f"the queue is stalled: keys are queued and workers are free, but none started for {waited:.0f} s"
         return None
 
     async def get(self) -> WorkItem:

@@ -83,8 +83,8 @@ from freehold_controllers.snowflake.shard_key import shard_key
 ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
 """Reconciler factories for the resource types of a domain that are not Snowflake objects."""
 
-Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Statements a second, where no ProviderConfig says it.")]
-Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Statements at once, where no ProviderConfig says it.")]
+Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Default rate limit, in statements per second.")]
+Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Default burst size, in statements.")]
 
 EAGER_KINDS = frozenset({PROVIDER_CONFIG.kind, FIELD_EXPORT.name})
 """Kinds that propagate values, such as a new password. See `KeyHooks`."""
@@ -114,31 +114,31 @@ def start(
     def run(
         options: ControllerOptions,
         endpoints: Endpoints,
-        installation_id: Annotated[str, typer.Option(help="Id of the installation in query tags.")] = "freehold",
+        installation_id: Annotated[str, typer.Option(help="Installation ID to include in query tags.")] = "freehold",
         allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
         workload_identity_namespaces: WorkloadIdentityNamespaces = "",
         workload_identity_token: Annotated[
-            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in place.")
+            Path | None, typer.Option(help="Path of the workload identity token, which is rotated in place.")
         ] = None,
         allowed_privileged_roles: AllowedPrivilegedRoles = "",
         conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
         disabled_kinds: DisabledKinds = "",
         statement_timeout: Annotated[
-            int, typer.Option(min=1, help="Seconds that a statement may run before Snowflake ends it.")
+            int, typer.Option(min=1, help="Seconds after which Snowflake cancels a statement.")
         ] = 60,
         mode: Annotated[
-            Mode, typer.Option(help="ReadOnly plans into status and metrics, and sends nothing that writes.")
+            Mode, typer.Option(help="ReadOnly reports planned statements in status and metrics without running them.")
         ] = Mode.READ_WRITE,
         controller_rate: Rate = DEFAULT_CONTROLLER_RATE_LIMIT.rate,
         controller_burst: Burst = DEFAULT_CONTROLLER_RATE_LIMIT.burst,
         account_rate: Rate = DEFAULT_ACCOUNT_RATE_LIMIT.rate,
         account_burst: Burst = DEFAULT_ACCOUNT_RATE_LIMIT.burst,
         protect_secrets: Annotated[
-            bool, typer.Option(help="Hold what ProviderConfigs log in with by a finalizer.")
+            bool, typer.Option(help="Protect the Secrets of ProviderConfigs with a finalizer.")
         ] = True,
         field_exports: Annotated[
             bool,
-            typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and Secrets."),
+            typer.Option("--field-exports", help="Enable FieldExports, which write ConfigMaps and Secrets."),
         ] = False,
         sql_statements: SqlStatements = False,
         sql_statement_words: SqlStatementWords = "",
@@ -311,7 +311,7 @@ def _on_breaker_change(
 
 def _reject_write() -> None:
     """Reject every write statement. This is the last safeguard in ReadOnly mode."""
-    raise RuntimeError("a statement that writes was about to be sent in mode ReadOnly")
+    raise RuntimeError("cannot run a write statement in ReadOnly mode")
 
 
 async def _dispatch(by_kind: Mapping[str, Reconcile], key: Key, not_before: float) -> ReconcileOutcome:

@@ -64,4 +64,4 @@ def check_shard(resource: Object) -> None:
     """
     token = context.current_fencing_token()
     if token is not None and shard_key(resource) != token.shard:
-        raise NotActive(f"{resource.key} was deleted and applied anew, and lies in another shard now")
+        raise NotActive(f"{resource.key} was recreated and now belongs to another shard")

@@ -112,7 +112,7 @@ def test_missing_role_binding_is_reported(tenant: Tenant, name: str) -> None:
     tenant.wait_ready("Warehouse", "wh")
     export(tenant, "x", ".status.fullyQualifiedName")
     (message,) = tenant.wait_for_reason("FieldExport", "x", "TerminalError")
-    assert "by a RoleBinding freehold-exports" in message
+    assert "Create RoleBinding freehold-exports" in message
     # An export that has written nothing can be deleted without the RoleBinding.
     tenant.delete("FieldExport", "x")
     tenant.wait_deleted("FieldExport", "x")

@@ -86,7 +86,7 @@ def test_invalid_table_name_is_reported_without_create_attempt(
         tenant.delete("warehouse", "wh")
     assert create_attempts == [None]
     log_lines = controllers["account"].log.read_text().splitlines()
-    assert not [line for line in log_lines if tenant.namespace in line and "the reconcile failed" in line]
+    assert not [line for line in log_lines if tenant.namespace in line and "reconcile failed" in line]
 
 
 def test_missing_object_that_reappears_becomes_ready(tenant: Tenant, name: str) -> None:

@@ -109,7 +109,7 @@ def test_unprotectable_secret_is_used_and_reported(tenant: Tenant, name: str) ->
     tenant.delete("rolebinding", "freehold-secrets")
     tenant.patch("rolebinding", "freehold-secrets", metadata={"finalizers": []})
     (message,) = tenant.wait_for_reason("providerconfig", "default", "SecretNotProtected", "CredentialsHeld")
-    assert "there is no RoleBinding freehold-secrets" in message
+    assert "RoleBinding freehold-secrets not found" in message
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.wait_ready("warehouse", "wh")
     tenant.allow_secret_reads()

@@ -54,7 +54,7 @@ async def test_forbidden_type_fails_readiness_without_blocking_other_types(unuse
         async with aiohttp.ClientSession() as session, session.get(address) as response:
             assert response.status == 503
             text = await response.text()
-        assert text.startswith("not listed yet: secrets (refused: Forbidden")
+        assert text.startswith("caches not synced: secrets (refused: Forbidden")
         manager.stop()
         await running
 

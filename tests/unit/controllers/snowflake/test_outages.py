@@ -49,7 +49,7 @@ async def test_open_circuit_pauses_deletion() -> None:
     env.delete()
     env.snowflake.reject("DROP", OPEN, times=1)
     assert await env.new_reconciler()(env.key) == PAUSED
-    assert env.conditions["DeleteBlocked"]["message"].startswith("not dropped yet: nothing is sent")
+    assert env.conditions["DeleteBlocked"]["message"].startswith("Deletion is blocked: nothing is sent")
     assert env.snowflake.rows
     await env.settle()
     assert not env.exists

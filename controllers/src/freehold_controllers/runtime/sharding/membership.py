@@ -161,7 +161,7 @@ class Replica:
         """
         token = context.current_fencing_token()
         if not self.active or (token is not None and not self.shards.holds(token)):
-            raise NotActive("the Lease was lost or could not be renewed in time; another process takes over")
+            raise NotActive("the Lease was lost or not renewed in time; another replica will take over")
 
     def on_lease_change(self, before: Object | None, after: Object | None) -> tuple[()]:
         """Handle a watch event for a Lease of this controller. No keys are enqueued."""
@@ -190,7 +190,7 @@ class Replica:
                 started = self._clock()
                 await self._try_round()
                 if self.shards.abort_overrun > self._duration:
-                    self._terminate("work goes on although the Lease is lost")
+                    self._terminate("reconciles are still running after the Lease was lost")
                 due = min(started + jittered(timedelta(seconds=self._duration / 5)), self._peers.next_expiry(started))
                 with suppress(TimeoutError):
                     async with asyncio.timeout(due - self._clock()):
@@ -221,7 +221,7 @@ class Replica:
                 if not self._leaving or self._lease.expires > NEVER:
                     await self._run_round()
         except (ApiError, TimeoutError) as error:
-            _log.warning("the Lease could not be renewed: %s", str(error) or "no answer in time")
+            _log.warning("cannot renew the Lease: %s", str(error) or "timed out")
             if self._lease.version != version and not self.shards.held:
                 self._health.record_failure()
 
@@ -251,12 +251,12 @@ class Replica:
         try:
             assignment = ShardAssignment.from_lease(stored) if stored else ShardAssignment()
         except ValueError:
-            _log.warning("the annotation %s of Lease %s can't be read: it is made anew", ASSIGNMENT_ANNOTATION, name)
+            _log.warning("invalid annotation %s on Lease %s; recreating the Lease", ASSIGNMENT_ANNOTATION, name)
             await lease.delete_lease(self._kube, leases[name])
             return False
         peers = self._peers.snapshot(leases.values(), assignment.replicas, as_of)
         if peers.unsharded_peer or stored is None or stored.uid != self._assignment_uid:
-            self._drop_shards("the assignment was deleted or taken")
+            self._drop_shards("the shard assignment was deleted or taken over")
         if not peers.unsharded_peer:
             await self._rebalance(stored, replace(assignment, epoch=max(assignment.epoch, self._epoch)), peers)
             for each in peers.dead:
@@ -282,7 +282,7 @@ class Replica:
         may_take = self._extend_validity() and may_take and not self._leaving
         held = {each: epoch for each, epoch in after.held_by(me).items() if may_take or each in shards.held}
         if held != shards.held:
-            _log.info("this process holds %d of %d shards", len(held), sharding.SHARD_COUNT)
+            _log.info("this replica owns %d of %d shards", len(held), sharding.SHARD_COUNT)
         shards.update(held, desired if may_take else shards.open)
         if written.uid != self._assignment_uid and not shards.busy:
             self._assignment_uid = written.uid
@@ -331,16 +331,16 @@ class Replica:
         earlier, wall, later = self._clock(), self._wall_clock(), self._clock()
         (min_offset, max_offset), self._clock_offset = self._clock_offset, (wall - later, wall - earlier)
         if (jump := max(wall - later - max_offset, min_offset - wall + earlier)) > self._duration:
-            self._terminate(f"the clock has jumped by {jump:.0f} s, so that the Lease may be lost")
+            self._terminate(f"the clock jumped by {jump:.0f} s, so the Lease may have expired")
 
     def _drop_shards(self, reason: str) -> None:
         if self.shards.held:
-            _log.warning("%s; this process stops working until it has shards again", reason)
+            _log.warning("%s; pausing until this replica owns shards again", reason)
             self._on_lost()
             self.shards.abort()
 
     def _terminate(self, reason: str) -> None:
-        _log.critical("%s; this process ends at once", reason)
+        _log.critical("%s; exiting immediately", reason)
         self._exit_process(os.EX_SOFTWARE)
 
 

@@ -16,7 +16,7 @@ from freehold.base import context
 from freehold.base.context import FencingToken
 from freehold.telemetry.metrics import REGISTRY
 
-_SHARDS_OWNED = Gauge("freehold_shards_owned", "Shards that this process holds, of its domain's 64.", registry=REGISTRY)
+_SHARDS_OWNED = Gauge("freehold_shards_owned", "Shards that this replica owns, out of 64.", registry=REGISTRY)
 
 ShardListener = Callable[[frozenset[int], frozenset[int]], None]
 """Callback that receives the opened shards and the closed shards."""
@@ -101,7 +101,7 @@ class OwnedShards:
         except TimeoutError:
             if not deadline.expired():
                 raise
-            raise NotActive(f"it was aborted, since this process holds shard {shard} no longer") from None
+            raise NotActive(f"this replica no longer owns shard {shard}") from None
         finally:
             del self._reconciles[deadline]
             if shard not in self.open and shard not in self.busy:

@@ -174,7 +174,7 @@ class OverlappingInstallations:
             watch_namespaces: Namespaces that this installation reconciles. Empty means all.
             on_overlap: Called with the message whenever a check finds an overlap.
         """
-        self.blocker: str | None = "not known yet whether other releases work here"
+        self.blocker: str | None = "the check for overlapping releases has not run yet"
         self._on_overlap = on_overlap
         self._kube = kube
         self._namespace = namespace
@@ -195,9 +195,9 @@ class OverlappingInstallations:
             if self.blocker:
                 self._on_overlap(self.blocker)
         except ApiError as error:
-            self.blocker = f"it can't be told whether other releases work here: {error}"
+            self.blocker = f"cannot check for overlapping releases: {error}"
         if self.blocker and self.blocker != before:
-            _log.warning("this process can't work: %s", self.blocker)
+            _log.warning("cannot start reconciling: %s", self.blocker)
         return self.blocker is None
 
     async def find_overlap(self) -> str | None:
@@ -221,5 +221,6 @@ class OverlappingInstallations:
         else:
             return None
         return (
-            f"the release in namespace {lease.namespace} works in {where}: give each release watchNamespaces of its own"
+            f"the release in namespace {lease.namespace} already watches {where}. "
+            "Set separate watchNamespaces for each release."
         )

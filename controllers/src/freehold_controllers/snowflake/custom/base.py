@@ -73,9 +73,7 @@ class ReconcileContext:
         try:
             return model.model_validate(self.resource.spec)
         except ValidationError as error:
-            raise ReconcileError(
-                Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
-            ) from error
+            raise ReconcileError(Reason.VALIDATION_FAILED, f"invalid spec: {format_validation_error(error)}") from error
 
     def check_spec(self, spec: Model) -> None:
         """Raise `ReconcileError` if a spec check of admission fails."""

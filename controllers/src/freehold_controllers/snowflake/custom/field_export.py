@@ -41,7 +41,7 @@ class FieldExportReconciler(CustomReconciler):
 
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         if not self._deps.field_exports:
-            message = "this installation writes no exports: have fieldExports.enabled set in the values of its chart"
+            message = "FieldExports are disabled. Ask your Freehold administrator to set fieldExports.enabled."
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(FieldExportSpec)
         ctx.check_spec(spec)
@@ -51,7 +51,7 @@ class FieldExportReconciler(CustomReconciler):
         await _ExportTarget(ctx, spec.to).write(text, f"{spec.from_.path} of {_source_key(ctx, spec)}")
         to = spec.to
         await ctx.status.report_ready(
-            f"{spec.from_.path} is in key {to.key} of {to.kind} {to.name}",
+            f"{spec.from_.path} is exported to key {to.key} of {to.kind} {to.name}",
             last_exported_value_hash=hashlib.sha256(text.encode()).hexdigest(),
             target=_format_target(to),
         )
@@ -59,7 +59,7 @@ class FieldExportReconciler(CustomReconciler):
 
     async def clean_up(self, ctx: ReconcileContext) -> None:
         if self._deps.read_only:
-            raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the key stays")
+            raise ReconcileError(Reason.READ_ONLY, "ReadOnly mode: the exported key is not removed")
         # A target that was never written needs no cleanup, and therefore no permission.
         if not ctx.abandoned and ctx.resource.status.get("target"):
             await _ExportTarget(ctx, ctx.parse_spec(FieldExportSpec).to).clear()
@@ -71,16 +71,16 @@ class FieldExportReconciler(CustomReconciler):
         path = KINDS[source.kind].resource.path
         obj = await self._deps.getter_for(ctx.key)(path, source.namespace, source.name)
         if obj is None:
-            raise _not_ready_error(f"{source} doesn't exist: apply it, or make a FieldExport of another one")
+            raise _not_ready_error(f"{source} not found. Create it, or create a FieldExport for another resource.")
         ready = prepare.current_ready_condition(obj)
         if ready is None or ready.status != "True":
             raise _not_ready_error(
-                f"{source} isn't ready{f': {ready.reason}' if ready else ''}; what was exported before stays"
+                f"{source} is not ready{f': {ready.reason}' if ready else ''}. Any previously exported value is kept."
             )
         value = field_export.value_at(obj.status, field_export.parse_status_path(spec.from_.path))
         if value is None:
             raise _not_ready_error(
-                f"{source} has no {spec.from_.path} yet: it is exported once there is one, or correct the path"
+                f"{source} has no {spec.from_.path} yet. Wait until it is set, or correct spec.from.path."
             )
         return field_export.serialize_value(value)
 
@@ -118,7 +118,7 @@ class _ExportTarget:
                 if data[self._to.key] == value:
                     return
             if self._deps.read_only:
-                raise ReconcileError(Reason.READ_ONLY, f"key {self._to.key} of {self} would be written")
+                raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: key {self._to.key} of {self} would be written")
             await self._ctx.status.write_fields(target=_format_target(self._to))
             obj = obj or await self._create()
             annotation = {f"{ANNOTATION_PREFIX}{self._label}": f"{self._to.key}: {origin}, by {self._owner}"}
@@ -128,7 +128,7 @@ class _ExportTarget:
             raise self._forbidden_error(error) from error
         except Invalid as error:
             # Omit the API server's message, which may contain the value.
-            message = f"{self} doesn't take the value: it is immutable, full, or takes no key of this name"
+            message = f"{self} rejected the value. It is immutable, is full, or does not allow this key."
             raise ReconcileError(Reason.TERMINAL_ERROR, message) from error
 
     async def clear(self) -> None:
@@ -179,10 +179,10 @@ class _ExportTarget:
         owners = [each.get("manager", "") for each in obj.metadata.get("managedFields", ()) if self._covers_key(each)]
         if owners == [self._manager]:
             return
-        others = ", ".join(each for each in owners if each != self._manager) or "nobody that is known"
+        others = ", ".join(each for each in owners if each != self._manager) or "an unknown field manager"
         message = (
-            f"key {self._to.key} of {self} was set by {others}, and is left alone: remove the key to have it exported, "
-            "or export to another one"
+            f"key {self._to.key} of {self} was set by {others} and is not overwritten. "
+            "Remove the key, or export to another key."
         )
         raise ReconcileError(Reason.CONFLICT_DETECTED, message)
 
@@ -192,8 +192,8 @@ class _ExportTarget:
 
     def _forbidden_error(self, error: Forbidden) -> ReconcileError:
         message = (
-            f"Freehold may not write {self}: bind the ClusterRole {EXPORTS_ROLE_BINDING} to the service account of its schema "
-            f"controller by a RoleBinding {EXPORTS_ROLE_BINDING} in namespace {self._namespace} ({error.reason})"
+            f"Freehold cannot write {self} ({error.reason}). Create RoleBinding {EXPORTS_ROLE_BINDING} in namespace "
+            f"{self._namespace} to bind ClusterRole {EXPORTS_ROLE_BINDING} to the schema controller's service account."
         )
         # RoleBindings are not watched, so retry.
         return ReconcileError(Reason.TERMINAL_ERROR, message, retryable=True, delay_first_retry=True)

@@ -19,6 +19,7 @@ from datetime import timedelta
 from freehold.api import annotations as api_annotations
 from freehold.api.reasons import RETRYABLE, Reason
 from freehold.api.resource import ResourceType
+from freehold.base.text import pluralize
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import STALLED, get_conditions
@@ -123,8 +124,8 @@ class CredentialProtector:
             await self._remove_finalizer(SECRETS, held, config.namespace)
         except Forbidden as error:
             raise ProtectionError(
-                f"protectSecrets is off, so Freehold may not release Secret {held}, which it held before: remove the "
-                f"Secret's finalizer {api_annotations.IN_USE} by hand"
+                f"Freehold cannot release Secret {held} because protectSecrets is now false. Remove its finalizer "
+                f"{api_annotations.IN_USE} manually."
             ) from error
         await self._release_role_binding(config.namespace)
         return await self._record_protected_secret(config, None)
@@ -153,10 +154,10 @@ class CredentialProtector:
                 raise ProtectionError(f"RoleBinding {SECRETS_ROLE_BINDING} is being deleted")
             await finalizers.add(self._kube, ROLE_BINDINGS, binding, self._manager, api_annotations.IN_USE)
         except NotFound as error:
-            raise ProtectionError(f"there is no RoleBinding {SECRETS_ROLE_BINDING}") from error
+            raise ProtectionError(f"RoleBinding {SECRETS_ROLE_BINDING} not found") from error
         except Forbidden as error:
             raise ProtectionError(
-                f"Freehold may not change RoleBinding {SECRETS_ROLE_BINDING}: {error.message}"
+                f"Freehold cannot update RoleBinding {SECRETS_ROLE_BINDING}: {error.message}"
             ) from error
 
     async def _protect_secret(self, secret: CachedSecret, partial: Object) -> CachedSecret:
@@ -165,7 +166,7 @@ class CredentialProtector:
         try:
             patched = await finalizers.add(self._kube, SECRETS, partial, self._manager, api_annotations.IN_USE)
         except Forbidden as error:
-            raise ProtectionError(f"Freehold may not change Secret {partial.name}: {error.message}") from error
+            raise ProtectionError(f"Freehold cannot update Secret {partial.name}: {error.message}") from error
         # The patch changed only the resourceVersion, so the data is still current.
         return CachedSecret(patched.resource_version, secret.data, partial)
 
@@ -175,8 +176,9 @@ class CredentialProtector:
                 await self._remove_finalizer(SECRETS, name, config.namespace)
             except Forbidden as error:
                 raise ProtectionError(
-                    f"Freehold may not release Secret {name}: bind ClusterRole {SECRETS_ROLE_BINDING} again by a RoleBinding "
-                    f"{SECRETS_ROLE_BINDING}, or remove the Secret's finalizer {api_annotations.IN_USE} by hand"
+                    f"Freehold cannot release Secret {name}. Recreate RoleBinding {SECRETS_ROLE_BINDING} for "
+                    f"ClusterRole {SECRETS_ROLE_BINDING}, or remove the Secret's finalizer "
+                    f"{api_annotations.IN_USE} manually."
                 ) from error
         return await self._record_protected_secret(config, None)
 
@@ -268,7 +270,7 @@ class ProviderConfigReconciler:
         update = ConditionUpdate(
             "True",
             Reason.AVAILABLE,
-            f"connection verified: user {info.user} in role {info.role} of account {info.name}",
+            f"connection verified: user {info.user} with role {info.role} in account {info.name}",
         )
         await self._write_status(
             config,
@@ -296,9 +298,9 @@ class ProviderConfigReconciler:
             return *(await self._protector.protect(config, secret)), _KEEP_IN_USE
         except ProtectionError as error:
             message = (
-                f"{error}, so that the Secret may go before what needs it, as when the namespace is deleted: resources "
-                f"would be stuck then. Make a RoleBinding {SECRETS_ROLE_BINDING} in namespace {config.namespace} that binds the "
-                "ClusterRole of this name, of the present chart, to the controllers"
+                f"{str(error).removesuffix('.')}. The Secret is not protected, so deleting the namespace can leave "
+                f"resources stuck. Create RoleBinding {SECRETS_ROLE_BINDING} in namespace {config.namespace} to bind "
+                "the current chart's ClusterRole of the same name to the controllers."
             )
             # Read the resource again, because its status may have been written before the failure.
             live = await self._deps.kube.get(PROVIDER_CONFIG.path, config.name, config.namespace)
@@ -359,7 +361,8 @@ class ProviderConfigReconciler:
         for dependent in dependents[:_MAX_TRACKED_DEPENDENTS]:
             deps.tracker.track(config.key, dependent)
         names = ", ".join(map(str, dependents[:_MAX_TRACKED_DEPENDENTS]))
-        config = await self._report_in_use(config, f"{len(dependents)} resources still use it, and go first: {names}")
+        count, pronoun = pluralize(len(dependents), "resource"), "it" if len(dependents) == 1 else "them"
+        config = await self._report_in_use(config, f"Deletion is blocked by {count}: {names}. Delete {pronoun} first.")
         try:
             await deps.connector.settings(config.key, config)
         except ConfigurationError:
@@ -404,7 +407,7 @@ class ProviderConfigReconciler:
             return ()
         reflector = self._deps.reflectors[kind]
         if not reflector.complete:
-            raise RetryableError(f"it isn't known yet which {reflector.path.plural} use it")
+            raise RetryableError(f"cannot find dependents until the cache of {reflector.path.plural} is synced")
         return reflector.store.values()
 
 

@@ -13,6 +13,7 @@ from typing import Literal
 
 from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.text import pluralize
 from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
@@ -93,9 +94,7 @@ class ScriptRunner:
             raise ReconcileError.of(_statement_failed(error, f"spec.observe ({query.verb})")) from error
         matched = any(_row_matches(row, spec.observe_expect or []) for row in rows)
         if not matched and len(rows) >= MAX_OBSERVE_ROWS:
-            message = (
-                f"spec.observe has {MAX_OBSERVE_ROWS} rows or more, of which no more are looked at: have it find fewer"
-            )
+            message = f"spec.observe has no match in its first {MAX_OBSERVE_ROWS} rows. Narrow the query."
             raise ReconcileError(Reason.VALIDATION_FAILED, message)
         return ObservedEffect(len(rows), matched)
 
@@ -148,7 +147,7 @@ class ScriptRunner:
             )
         except SnowflakeError as error:
             if not error.outcome_known:
-                message = f"{description} was sent, and its answer was lost"
+                message = f"{description} was sent, but the response was lost"
                 raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True, trace=error.trace) from error
             await handle.record_progress(progress_on_failure)
             if isinstance(error, LoginFailed):
@@ -162,7 +161,7 @@ def _statement_failed(error: SnowflakeError, description: str) -> Blocked:
     number = "" if error.number is None else f" with error {error.number:06d}"
     state = f" ({error.sqlstate})" if error.sqlstate else ""
     hint = suggest_remedy(error.number)
-    message = f"{description} was refused{number}{state}: the query history has its text{f'. {hint}' if hint else ''}"
+    message = f"{description} failed{number}{state}. See the query history for details. {hint or ''}".rstrip()
     return replace(blocked_by_error(error, description), message=message)
 
 
@@ -198,7 +197,7 @@ class SQLStatementReconciler(CustomReconciler):
         spec = ctx.parse_spec(SQLStatementSpec)
         ctx.check_spec(spec)
         if spec.paused:
-            raise ReconcileError(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent")
+            raise ReconcileError(Reason.RECONCILE_PAUSED, "reconciliation is paused because spec.paused is true")
         login = await self._login(ctx, spec)
         runner = self._build_runner(ctx, spec, login)
         if spec.management_policies.observe_only:
@@ -218,7 +217,7 @@ class SQLStatementReconciler(CustomReconciler):
             for claim in await deps.store.list_by_holder(ctx.holder):
                 await self._revert(ctx, spec, claim)
         if deps.read_only:
-            raise ReconcileError(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays")
+            raise ReconcileError(Reason.READ_ONLY, "ReadOnly mode: the finalizer is not removed")
 
     async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
         """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
@@ -227,16 +226,16 @@ class SQLStatementReconciler(CustomReconciler):
         if claim.spec.ownership is None and not started:
             return
         if reason := await self._retention_reason(ctx, spec, claim):
-            deps.record_event(ctx.resource, Reason.RELEASED, f"nothing is undone: {reason}")
+            deps.record_event(ctx.resource, Reason.RELEASED, f"nothing was reverted: {reason}")
             return
         # The SQL policy also applies to a resource that is being deleted.
         self._check_enabled()
         ctx.check_spec(spec)
         if spec.paused:
-            message = "what has run isn't undone while spec.paused is true: set it to false"
+            message = "spec.revert cannot run while spec.paused is true. Set it to false."
             raise ReconcileError(Reason.DELETE_BLOCKED, message)
         if deps.read_only:
-            raise ReconcileError(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",))
+            raise ReconcileError(Reason.READ_ONLY, "ReadOnly mode: spec.revert would be run", plan=("run spec.revert",))
         # Check permissions again. `spec.revert` is arbitrary SQL, and the webhook allows any change to a resource that
         # is being deleted.
         login = await self._login(ctx, spec, deleting=True)
@@ -268,7 +267,7 @@ class SQLStatementReconciler(CustomReconciler):
             await handle.record_progress(_resolved_progress(progress, ran=decision.ran))
         elif state.in_flight:
             raise ReconcileError(
-                Reason.DELETING, "a statement whose answer was lost may still be running", retryable=True
+                Reason.DELETING, "a statement whose response was lost may still be running", retryable=True
             )
 
     async def _retention_reason(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> str | None:
@@ -278,15 +277,15 @@ class SQLStatementReconciler(CustomReconciler):
         default = (config.spec.get("deletion") or {}).get("default")
         proof = claim.spec.ownership
         if config.annotations.get(ABANDON_DEPENDENTS) == "true":
-            return f"the annotation {ABANDON_DEPENDENTS} of its ProviderConfig abandons it"
+            return f"the ProviderConfig has the annotation {ABANDON_DEPENDENTS}"
         if (spec.deletion_policy or default) == "Orphan":
             return "deletionPolicy is Orphan"
         if spec.management_policies.observe_only:
-            return "it is only observed"
+            return "managementPolicies.observeOnly is true"
         if spec.revert is None:
-            return "spec.revert isn't set"
+            return "spec.revert is not set"
         if proof is not None and proof.origin == "adopted" and spec.deletion_policy is None:
-            return "its effect was adopted, and deletionPolicy: Delete isn't written out"
+            return "the effect was adopted and deletionPolicy is not explicitly set to Delete"
         return None
 
     async def _observe_only(
@@ -294,8 +293,10 @@ class SQLStatementReconciler(CustomReconciler):
     ) -> None:
         effect = await runner.observe(spec)
         if effect is None or not effect.matched:
-            raise ReconcileError(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
-        await ctx.status.report_ready("spec.observe shows the effect", drift="", **_status_fields(login, effect))
+            raise ReconcileError(
+                Reason.OBSERVE_ONLY, "spec.observe does not match, and managementPolicies.observeOnly is true"
+            )
+        await ctx.status.report_ready("spec.observe matches", drift="", **_status_fields(login, effect))
 
     async def _converge(
         self,
@@ -323,7 +324,7 @@ class SQLStatementReconciler(CustomReconciler):
                 case AdoptEffect():
                     await handle.record_run(self._build_proof(ctx, login, "adopted", None))
                     self._deps.record_event(
-                        ctx.resource, Reason.ADOPTED, "spec.observe shows the effect: it is adopted"
+                        ctx.resource, Reason.ADOPTED, "spec.observe already matches, so the existing effect was adopted"
                     )
                     continue
                 case RevertAndRerun():
@@ -332,7 +333,7 @@ class SQLStatementReconciler(CustomReconciler):
                     await runner.run(handle, spec, purpose, effect)
                     await self._record_completion(ctx, spec, handle, purpose, login)
             effect = await runner.observe(spec)
-        raise ReconcileError(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run")
+        raise ReconcileError(Reason.RECONCILE_ERROR, "the result of spec.observe keeps changing during the reconcile")
 
     async def _revert_for_rerun(
         self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
@@ -372,7 +373,7 @@ class SQLStatementReconciler(CustomReconciler):
             hashes = statement_hashes(spec.execute)
             await handle.record_run(self._build_proof(ctx, login, "created", hashes))
             self._deps.record_event(
-                ctx.resource, Reason.CREATED, f"spec.execute has run ({_format_statement_count(len(hashes))})"
+                ctx.resource, Reason.CREATED, f"spec.execute has run ({pluralize(len(hashes), 'statement')})"
             )
         else:
             await handle.record_progress(None)
@@ -414,9 +415,7 @@ class SQLStatementReconciler(CustomReconciler):
 
     def _check_enabled(self) -> None:
         if not self._deps.sql_policy.enabled:
-            message = (
-                "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
-            )
+            message = "SQLStatements are disabled. Ask your Freehold administrator to set sqlStatements.enabled."
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
@@ -435,7 +434,7 @@ class SQLStatementReconciler(CustomReconciler):
     def _check_same_account(self, claim: Claim, login: VerifiedLogin) -> None:
         account = claim.spec.identity.account
         if account.key != login.account.key:
-            message = f"the statements have run in account {account.name}, and the ProviderConfig leads to another one"
+            message = f"the statements ran in account {account.name}, but the ProviderConfig now uses another account"
             raise ReconcileError(Reason.ACCOUNT_CHANGED, message)
 
 
@@ -448,22 +447,18 @@ def _resolved_progress(progress: ScriptProgress | None, *, ran: bool) -> ScriptP
 
 def _read_only_result(decision: RunScript | RecordOutcome | RevertAndRerun | AdoptEffect) -> Blocked:
     plans = {
-        RunScript: "run its statements",
-        RecordOutcome: "go on with its statements",
-        RevertAndRerun: "undo and run its statements",
+        RunScript: "run the statements",
+        RecordOutcome: "resume the statements",
+        RevertAndRerun: "revert and rerun the statements",
     }
-    plan = plans.get(type(decision), "adopt what is there")
-    return Blocked(Reason.READ_ONLY, f"in mode ReadOnly nothing is sent; it would {plan}", plan=(plan,))
-
-
-def _format_statement_count(count: int) -> str:
-    return f"{count} statement{'s' if count > 1 else ''}"
+    plan = plans.get(type(decision), "adopt the existing effect")
+    return Blocked(Reason.READ_ONLY, f"ReadOnly mode: Freehold would {plan}", plan=(plan,))
 
 
 def _ready_message(handle: ClaimHandle) -> str:
     proof = handle.spec.ownership
     adopted = proof is not None and proof.origin == "adopted"
-    return "the effect was there, and is adopted" if adopted else "spec.execute has run"
+    return "the existing effect was adopted" if adopted else "spec.execute has run"
 
 
 def _status_fields(

@@ -8,6 +8,7 @@ from typing import Literal
 
 from freehold.api.annotations import OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.text import pluralize
 from freehold.claims.model import ClaimSpec, ScriptProgress
 from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_changed_message, execute_hash
 from freehold.snowflake.sql import script
@@ -132,16 +133,14 @@ def resolve_outcome(state: StatementInput, progress: ScriptProgress) -> RecordOu
     if (verifiable and took_effect) or state.declared_outcome == f"{since}/ran":
         return RecordOutcome(True)
     if state.in_flight:
-        return Blocked(
-            Reason.RECONCILE_ERROR, f"{name} may still be running, since its answer was lost", retryable=True
-        )
+        return Blocked(Reason.RECONCILE_ERROR, f"{name} may still be running; its response was lost", retryable=True)
     # With several statements, a missing effect proves nothing, because it may depend on the later ones.
     if (verifiable and total == 1) or state.spec.idempotent or state.declared_outcome == f"{since}/lost":
         return RecordOutcome(False)
     return Blocked(
         Reason.OUTCOME_UNKNOWN,
-        f"{name} was sent at {since}, and whether it has run isn't known: it isn't sent again. Look for it in the "
-        f"query history by its query tag, and set the annotation {OUTCOME_ANNOTATION} to {since}/ran or {since}/lost",
+        f"{name} was sent at {since}, but its outcome is unknown, so it is not retried. Find it in the query history "
+        f"by its query tag, then set the annotation {OUTCOME_ANNOTATION} to {since}/ran or {since}/lost",
     )
 
 
@@ -151,8 +150,8 @@ def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> Stateme
         if state.spec.management_policies.adoption_policy == "adopt":
             return AdoptEffect()
         message = (
-            "spec.observe shows the effect already, though nothing was run: it is left alone. Set "
-            "managementPolicies.adoptionPolicy to adopt to take it over without running spec.execute"
+            "spec.observe already matches, but Freehold has not run spec.execute. To adopt the existing effect "
+            "without running it, set managementPolicies.adoptionPolicy to adopt."
         )
         return Blocked(Reason.RESOURCE_ALREADY_EXISTS, message)
     if (
@@ -176,18 +175,22 @@ def _decide_missing_effect(state: StatementInput, effect: ObservedEffect) -> Sta
     spec = state.spec
     detect_only = spec.management_policies.drift_policy == "detect-only"
     if effect.row_count and spec.observe_expect:
-        drift = f"spec.observe has {effect.row_count} rows, and none is as spec.observeExpect wants it"
+        drift = f"spec.observe returned {pluralize(effect.row_count, 'row')}, but no row matches spec.observeExpect"
         if detect_only or not spec.update:
             return ScriptDone(drift)
         return _not_converging("update", drift) if "update" in state.attempted else RunScript("update")
     if "execute" in state.attempted:
-        return _not_converging("execute", "spec.observe doesn't show the effect")
+        return _not_converging("execute", "spec.observe does not match")
     recreate = (spec.management_policies.missing_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
     if recreate and not detect_only:
         return RunScript("execute")
-    message = "spec.observe doesn't show the effect any more: set managementPolicies.missingPolicy to Recreate to have spec.execute run again"
+    message = (
+        "spec.observe no longer matches. To run spec.execute again, set managementPolicies.missingPolicy to Recreate."
+    )
     return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message)
 
 
 def _not_converging(purpose: ScriptPurpose, problem: str) -> Blocked:
-    return Blocked(Reason.NOT_CONVERGING, f"{problem}, though spec.{purpose} has run: correct one of the two")
+    return Blocked(
+        Reason.NOT_CONVERGING, f"{problem} after spec.{purpose} has run. Correct spec.{purpose} or spec.observe."
+    )

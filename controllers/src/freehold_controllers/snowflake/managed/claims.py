@@ -147,9 +147,9 @@ async def _prune_claims(deps: Dependencies, managed: Claimant, identities: Seque
         pinned, current = claim.spec.identity, identities[0]
         raise ReconcileError(
             Reason.IDENTITY_CHANGED,
-            f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but computes "
-            f"to {current.fqn} in {current.account} now: nothing is sent. Change the manifest, reference or provider back, "
-            "or delete the resource and apply it again",
+            f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but now "
+            f"resolves to {current.fqn} in {current.account}. Revert the change to the spec, reference or "
+            "ProviderConfig, or delete and recreate the resource.",
         )
     await _release_unused(deps, stale.unused)
     return stale.bound
@@ -184,12 +184,12 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
     holder_name = (
         str(holder) if holder.namespace == managed.object.namespace else f"a {holder.kind} in another namespace"
     )
-    declared = f"{object_type.lower()} {target.fqn} is declared by {holder_name}"
+    declared = f"{object_type.lower()} {target.fqn} is managed by {holder_name}"
     if claim.spec.ownership is not None:
         status.warn_owner_mismatch(deps, managed, declared, holder)
         return
     deps.tracker.track(managed.key, holder.resource_key)
-    message = f"{declared}, which hasn't made it yet"
+    message = f"{declared}, which has not created it yet"
     raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
 
 
@@ -237,7 +237,7 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
         if not claim.spec.in_flight:
             await deps.store.delete(claim)
             if claim.spec.ownership is not None:
-                message = f"{claim.spec.identity.fqn} is only observed from now on, and owned by no resource"
+                message = f"{claim.spec.identity.fqn} was released because the resource is now observe-only"
                 deps.record_event(managed.object, Reason.RELEASED, message)
     return not any(claim.spec.in_flight for claim in held)
 

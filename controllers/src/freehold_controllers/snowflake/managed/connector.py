@@ -95,11 +95,11 @@ class Connector:
         config = self._configs.get((namespace, name))
         if config is None:
             raise _not_ready_error(
-                f"ProviderConfig {namespace}/{name} doesn't exist: apply it, or correct spec.providerRef"
+                f"ProviderConfig {namespace}/{name} not found. Create it, or correct spec.providerRef."
             )
         if config.deleting and not deleting:
             raise _not_ready_error(
-                f"ProviderConfig {namespace}/{name} is being deleted: use another one in spec.providerRef"
+                f"ProviderConfig {namespace}/{name} is being deleted. Use another one in spec.providerRef."
             )
         if config.deleting and config.uid in self._logins:
             # Use the cached login. In a namespace deletion, the Secret can disappear before the last resource.
@@ -114,7 +114,7 @@ class Connector:
         login = VerifiedLogin(settings.with_role(role or None), role, account, status.user or "")
         # A Secret that was rewritten with the same values needs no new verification.
         if secret.version != status.secret_resource_version and self._logins.get(config.uid) != login:
-            raise _unverified_error(config, " with its present Secret")
+            raise _unverified_error(config, " with its current Secret")
         self._cache_login(config, login)
         return login
 
@@ -140,7 +140,7 @@ class Connector:
         try:
             spec = config.parsed(ProviderConfigSpec)
         except ValidationError as error:
-            raise ConfigurationError(f"the manifest can't be used: {format_validation_error(error)}") from error
+            raise ConfigurationError(f"invalid spec: {format_validation_error(error)}") from error
         secret = CachedSecret(None, None)
         if name := secret_name(config.spec):
             secret = await self._secrets.read(dependent, config.namespace, name)
@@ -175,13 +175,13 @@ def _ready_status(config: Object, dependent: Key) -> ProviderConfigStatus:
         raise _unverified_error(config)
     # Do not reveal the details to other namespaces.
     detail = f"{ready.reason}: {ready.message}" if config.namespace == dependent.namespace else ready.reason
-    raise _not_ready_error(f"ProviderConfig {config.namespace}/{config.name} isn't ready: {detail}")
+    raise _not_ready_error(f"ProviderConfig {config.namespace}/{config.name} is not ready: {detail}")
 
 
 def _unverified_error(config: Object, suffix: str = "") -> ReconcileError:
     """Return the error for a ProviderConfig that the account controller has yet to verify."""
     return _not_ready_error(
-        f"ProviderConfig {config.namespace}/{config.name} isn't verified yet{suffix}", suppress_event=True
+        f"ProviderConfig {config.namespace}/{config.name} is not verified yet{suffix}", suppress_event=True
     )
 
 

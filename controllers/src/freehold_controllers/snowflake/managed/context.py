@@ -68,11 +68,9 @@ class ManagedResource:
         try:
             spec = model.model_validate(manifest)
         except ValidationError as error:
-            raise ReconcileError(
-                Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}"
-            ) from error
+            raise ReconcileError(Reason.VALIDATION_FAILED, f"invalid spec: {format_validation_error(error)}") from error
         if isinstance(spec, kind.spec) and (finding := spec_error(Subject(kind, resource, spec))):
-            prefix = "the manifest can't be used: " if finding.check == fields_renderable.__name__ else ""
+            prefix = "invalid spec: " if finding.check == fields_renderable.__name__ else ""
             raise ReconcileError(Reason(finding.cause), prefix + finding.message)
         return cls(resource, kind, spec)
 

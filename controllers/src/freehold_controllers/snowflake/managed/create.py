@@ -55,7 +55,7 @@ async def create(
     """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does."""
     before, timeout = handle.spec, managed.kind.statement_timeout
     if not deps.in_flight.may_create(handle.uid, before.create_attempt, timeout):
-        message = f"a CREATE of {client.target} by another process may still be under way, which must be over first"
+        message = f"waiting for a CREATE of {client.target} that another replica may still be running"
         raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
     window = deps.in_flight.create_window(timeout)
     state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
@@ -64,7 +64,7 @@ async def create(
     if handle.spec.ownership != before.ownership:
         _clear_in_flight_alter(deps, handle, before)
         if before.ownership and not before.intent:
-            writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} had disappeared and was created anew")
+            writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
         else:
             writer.record_event(Reason.CREATED, f"{client.target} was created")
     return state
@@ -122,7 +122,7 @@ async def _attempt_create(
     # recorded attempt.
     observed = await client.observe("shallow")
     if observed is None and (reason := client.kind.ineffective_create_reason):
-        raise ReconcileError(reason, f"{client.target} was accepted by Snowflake, and isn't shown")
+        raise ReconcileError(reason, f"{client.target} is not listed by SHOW, although Snowflake accepted the CREATE")
     observed = await observer.with_owner(client, observed) if observed and observed.has_created_on else None
     if observed is None or (client.target.binding is None and observed.owner != client.role):
         raise ReconcileError.of(_owned_by_future_grant(client, observed))
@@ -208,7 +208,7 @@ async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, sp
             if await client.should_run(step):
                 await _run_step_with_claim(client, handle, step)
         except SnowflakeError as error:
-            _log.warning("%s was left out after creation: %s", step.statement, error)
+            _log.warning("skipped %s after CREATE: %s", step.statement, error)
 
 
 async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step: Step) -> None:
@@ -220,16 +220,15 @@ async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step
         # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
         await related.release()
     else:
-        _log.warning("%s was left out after creation: another resource claims what it acts on", step.statement)
+        _log.warning("skipped %s after CREATE: its target is claimed by another resource", step.statement)
 
 
 def _owned_by_future_grant(client: ExternalClient, observed: Observation | None) -> Blocked:
     problem = (
-        f"belongs to role {observed.owner}" if observed and observed.owner else f"can't be seen by role {client.role}"
+        f"is owned by role {observed.owner}" if observed and observed.owner else f"is not visible to role {client.role}"
     )
     return Blocked(
         Reason.OWNED_BY_ANOTHER_ROLE,
-        f"{client.target} was created and {problem}: a future OWNERSHIP grant has taken it at birth, so that Freehold "
-        f"leaves it alone. Run GRANT OWNERSHIP ... TO ROLE {client.role}, or declare it under a "
-        "ProviderConfig of that role",
+        f"{client.target} was created but {problem} because of a future OWNERSHIP grant, so Freehold cannot manage "
+        f"it. Run GRANT OWNERSHIP ... TO ROLE {client.role}, or use a ProviderConfig with the owner role.",
     )

@@ -122,7 +122,7 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
         # After a crash, the next reconcile finds that the claim has another holder.
         await handle.transfer(decision.to)
         deps.record_event(
-            managed.object, Reason.CLAIM_TRANSFERRED, f"{inputs} stays in Snowflake: {decision.to} owns it now"
+            managed.object, Reason.CLAIM_TRANSFERRED, f"{inputs} was kept in Snowflake and transferred to {decision.to}"
         )
     elif isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
@@ -173,7 +173,7 @@ async def _observe_and_drop(
                 state = await drop.drop(deps, managed, handle, client, observed)
             case ((Release() | Blocked() as result), _):
                 return result
-    return Blocked(Reason.DELETING, f"{inputs} keeps changing")
+    return Blocked(Reason.DELETING, f"{inputs} keeps changing during the deletion")
 
 
 async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource, observed: Observation) -> str:
@@ -212,8 +212,8 @@ async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle
     if login.account.key != identity.account.key:
         raise ReconcileError(
             Reason.ACCOUNT_CHANGED,
-            f"{identity.fqn} lives in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
-            f"{'/'.join(managed.provider)} leads to {login.account.name} ({login.account.key})",
+            f"{identity.fqn} is in account {identity.account.name} ({identity.account.key}), but ProviderConfig "
+            f"{'/'.join(managed.provider)} now uses {login.account.name} ({login.account.key})",
         )
     details = managed.kind.query_names if managed.kind.drop.veto else frozenset[str]()
     # Do not use the spec to redact errors. It may be incomplete during deletion.

@@ -95,18 +95,18 @@ async def check_recreatable(
     """
     if await crd_terminating(deps, managed.kind.resource.path):
         blocked: Blocked | None = Blocked(
-            Reason.DELETE_BLOCKED, f"the definition of kind {managed.kind.name} is being deleted"
+            Reason.DELETE_BLOCKED, f"the CRD of kind {managed.kind.name} is being deleted"
         )
     elif (
         reason := retention_reason(annotated := await apply_deletion_settings(deps, managed, inputs))
         or annotated.invalid_annotation
     ):
-        blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} stays: {reason}")
+        blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} cannot be dropped: {reason}")
     else:
         child_names = child_resources(deps, managed, identity)
         blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
     if blocked is not None:
-        raise ReconcileError.of(replace(blocked, message=f"not dropped and created anew yet: {blocked.message}"))
+        raise ReconcileError.of(replace(blocked, message=f"Recreation is blocked: {blocked.message}"))
 
 
 async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
@@ -120,8 +120,8 @@ async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
         return (await deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, name)).deleting
     except (Forbidden, NotFound) as error:
         message = (
-            f"it can't be told whether kind {path.kind} itself is being deleted, which is to spare all objects:"
-            f" {error.message}. Let Freehold read CustomResourceDefinition {name}"
+            f"cannot check whether the CRD of kind {path.kind} is being deleted, in which case objects are kept: "
+            f"{error.message}. Allow Freehold to get CustomResourceDefinition {name}."
         )
         raise ReconcileError(Reason.DELETE_BLOCKED, message, retryable=True) from error
 
@@ -143,7 +143,7 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
     """
     for kind in (CLAIM.kind, *KINDS):
         if kind not in deps.disabled and not deps.reflectors[kind].complete:
-            message = f"it isn't known yet what lies inside {identity.fqn}: resources of kind {kind} are still listed"
+            message = f"cannot check the contents of {identity.fqn} until the cache of kind {kind} is synced"
             raise ReconcileError(Reason.DELETING, message)
     claims = [
         (name, holder)
@@ -157,7 +157,7 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
     namespace = managed.object.namespace
     return [
         (str(key) if key.namespace == namespace else f"a {key.kind} in another namespace")
-        + (" (its kind is disabled: have it enabled, or the claim released)" if key.kind in deps.disabled else "")
+        + (" (its kind is disabled; enable the kind or release the claim)" if key.kind in deps.disabled else "")
         for _, key in claims
     ]
 
@@ -259,7 +259,7 @@ async def _prepared_for_drop(
             await update.resume_suspended(client, handle)
         except SnowflakeError as error:
             # Do not mask the result of the DROP. The claim lets the next reconcile retry the resume.
-            _log.warning("not all runs again after a DROP: %s", error)
+            _log.warning("cannot resume all suspended objects after DROP: %s", error)
 
 
 async def explain_drop_error(client: ExternalClient, error: SnowflakeError) -> Exception:

@@ -62,7 +62,7 @@ def blocked_by_error(
     if isinstance(error, LoginFailed | ConfigurationError):
         reason, message = Reason(error.reason), str(error)
         if cross_namespace_provider:
-            message, trace = f"ProviderConfig {cross_namespace_provider} can't be used now: ask who runs it", ""
+            message, trace = f"ProviderConfig {cross_namespace_provider} is unavailable. Contact its owner.", ""
     else:
         reason = _REASON_BY_ERROR_CLASS.get(error.error_class, Reason.RECONCILE_ERROR)
         numbered = error.number is not None

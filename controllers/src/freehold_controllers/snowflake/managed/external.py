@@ -63,8 +63,8 @@ class ExternalClient(Observer):
         except SnowflakeError as error:
             if error.error_class is ErrorClass.PERMISSION and observed.owner not in (None, self.role):
                 error.remedy = (
-                    f"{self.target} belongs to role {observed.owner} by now: grant that role to {self.role}, "
-                    "or have the ownership transferred back."
+                    f"{self.target} is now owned by role {observed.owner}. Grant that role to {self.role}, "
+                    "or transfer ownership back."
                 )
             raise
 
@@ -109,7 +109,7 @@ class ExternalClient(Observer):
         )
         if not same:
             raise ReconcileError(
-                Reason.RECONCILE_ERROR, f"{self.target} was replaced while it was worked on", retryable=True
+                Reason.RECONCILE_ERROR, f"{self.target} was replaced during the reconcile", retryable=True
             )
 
     async def should_run(self, step: Step) -> bool:
@@ -132,7 +132,7 @@ class ExternalClient(Observer):
             ignored = step.ignored_error
             if ignored is None or error.number != ignored.number or ignored.substring not in error.message:
                 raise
-            _log.info("%s: taken as done: %s", self.target, error)
+            _log.info("%s: ignoring expected error: %s", self.target, error)
         if step.wait_for:
             await self._wait_for_column(*step.wait_for)
 
@@ -148,8 +148,8 @@ class ExternalClient(Observer):
                     await asyncio.sleep(_POLL_INTERVAL_SECONDS)
         raise ReconcileError(
             Reason.RECONCILE_ERROR,
-            f"{self.target} shows {column} {actual} and not yet {value} after "
-            f"{STEP_WAIT_TIMEOUT.total_seconds():g} seconds: wait for what keeps it, for example a running query, or end it",
+            f"{self.target} still has {column} {actual} instead of {value} after {STEP_WAIT_TIMEOUT.total_seconds():g} "
+            "seconds. Wait for or cancel the operation that blocks it, such as a running query.",
         )
 
 

@@ -95,35 +95,35 @@ def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
     if not dependencies:
         return {}
     names = format_names(tuple(dict.fromkeys(dependencies)))
-    return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"what it refers to is ready: {names}")}
+    return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"all references are ready: {names}")}
 
 
 async def _get_ready_dependency(dependent: Key, ref: ResourceRef, account: str, get: ResourceGetter) -> Object:
     resource = await _get_referenced(ref, get)
     if resource is None:
-        raise unresolved_error(f"{ref} doesn't exist")
+        raise unresolved_error(f"{ref} not found")
     if ref.weak and resource.status.get("account") in (None, account):
         return resource
     if resource.deleting:
-        raise unresolved_error(f"{ref} is being deleted: delete this resource, too, or refer to another one")
+        raise unresolved_error(f"{ref} is being deleted. Delete this resource too, or change the reference.")
     ready = current_ready_condition(resource)
     if ready is None or ready.status != "True":
         if cycle := await _find_cycle(dependent, resource, get):
             raise unresolved_error(
-                f"{ref} waits for this resource in turn ({' -> '.join(map(str, cycle))}): leave one of these "
-                "references out of its manifest until all are ready"
+                f"{ref} is part of a reference cycle ({' -> '.join(map(str, cycle))}). Remove one of these "
+                "references until all resources are ready."
             )
         if ready is None:
-            raise unresolved_error(f"{ref} isn't reconciled yet", keeps_ready=True, suppress_event=True)
+            raise unresolved_error(f"{ref} is not reconciled yet", keeps_ready=True, suppress_event=True)
         # In a chain of waiting resources, only the first records an Event.
         waiting = ready.reason == Reason.DEPENDENCY_NOT_READY
         # A stalled dependency blocks observation indefinitely, so this resource must not stay Ready.
         stalled = any(each.type == STALLED and each.status == "True" for each in get_conditions(resource))
         keeps_ready = not (waiting or stalled or ready.reason in OBJECT_LOST)
-        raise unresolved_error(f"{ref} isn't ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
+        raise unresolved_error(f"{ref} is not ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
     if resource.status.get("account") != account:
         # A name from another account would be mistaken for the object with that name in this account.
-        raise unresolved_error(f"{ref} lives in account {resource.status.get('account')}, not in {account}")
+        raise unresolved_error(f"{ref} is in account {resource.status.get('account')}, not in {account}")
     return resource
 
 
@@ -227,10 +227,10 @@ def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Ident
     """
     provider = f"ProviderConfig {resolved.provider.namespace}/{resolved.provider.name}"
     if not resolved.identities:
-        message = f"{provider} has no proven account any more"
+        message = f"{provider} no longer has a verified account"
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True)
     (account,) = {each.account for each in resolved.identities}
     if account != login.account.key:
-        message = f"{provider} leads to {account} now, the log-in to {login.account.key}"
+        message = f"{provider} now uses account {account}, but the session is logged in to {login.account.key}"
         raise ReconcileError(Reason.ACCOUNT_CHANGED, message, retryable=True)
     return resolved.identities

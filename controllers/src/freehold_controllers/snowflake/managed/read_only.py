@@ -30,7 +30,7 @@ from freehold_controllers.snowflake.managed.update import update_lockout_blocker
 
 _PLANNED_STATEMENTS = Gauge(
     "freehold_planned_statements",
-    "Statements that mode ReadOnly keeps from being sent.",
+    "Statements that are planned but not run in ReadOnly mode.",
     ["kind", "verb"],
     registry=REGISTRY,
 )
@@ -78,8 +78,8 @@ def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Block
     Args:
         side_effects: Message suffix that describes effects which the statements do not show.
     """
-    detail = "what status.plan says isn't sent" if statements else "it isn't written whose the object is"
-    message = f"the controllers run in mode ReadOnly: {detail}{side_effects}"
+    detail = "the statements in status.plan are not run" if statements else "ownership of the object is not recorded"
+    message = f"ReadOnly mode: {detail}{side_effects}"
     return Blocked(Reason.READ_ONLY, message, keeps_ready=True, plan=tuple(each.redacted for each in statements))
 
 
@@ -88,17 +88,15 @@ def read_only_claim_result(inputs: ReconcileInput, decision: Release | TransferC
     if inputs.claim is None or not inputs.claim.may_own_object:
         return None
     if isinstance(decision, TransferClaim):
-        detail = f"{inputs} isn't handed over to {decision.to}"
+        detail = f"{inputs} is not transferred to {decision.to}"
     else:
-        detail = f"the resource isn't let go ({decision.message})"
-    return Blocked(Reason.READ_ONLY, f"the controllers run in mode ReadOnly: {detail}")
+        detail = f"the finalizer is not removed ({decision.message})"
+    return Blocked(Reason.READ_ONLY, f"ReadOnly mode: {detail}")
 
 
 def read_only_finalizer_result() -> Blocked:
     """Return the result of a deletion that would only remove the finalizer."""
-    return Blocked(
-        Reason.READ_ONLY, "the controllers run in mode ReadOnly: nothing is let go before they run in ReadWrite"
-    )
+    return Blocked(Reason.READ_ONLY, "ReadOnly mode: the finalizer is kept until the controllers run in ReadWrite mode")
 
 
 class PlanMetrics:

@@ -156,7 +156,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         if isinstance(error, InvalidName):
-            return Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {error}")
+            return Blocked(Reason.VALIDATION_FAILED, f"invalid spec: {error}")
         resource = ctx.writer.resource
         return explain_error(error, ctx.writer, cross_namespace_provider(resource), deleting=resource.deleting)
 
@@ -384,7 +384,7 @@ async def _converge(
                 # A crash or lost response may have left two values of the binding recorded as ours.
                 await handle.finish_rebind(hashes.observed_value_hash(kind, observed))
                 return ObjectResult(client.target, result, observed)
-    raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing while it is worked on")
+    raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
 
 
 async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> ObservedState:

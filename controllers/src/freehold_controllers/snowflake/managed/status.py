@@ -42,7 +42,7 @@ from freehold_controllers.snowflake.managed.context import (
 )
 
 _DRIFT_CORRECTIONS = Counter(
-    "freehold_drift_corrections", "Changes from outside that were taken back, by kind.", ["kind"], registry=REGISTRY
+    "freehold_drift_corrections", "External changes that were reverted, by kind.", ["kind"], registry=REGISTRY
 )
 
 
@@ -110,14 +110,12 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
     async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:
         """Set Ready and Synced to True and write the observed state of all objects and bindings."""
         observe_only = spec.management_policies.observe_only
-        message = f"{self} exists" if observe_only else f"{self} is as declared"
+        message = f"{self} exists" if observe_only else f"{self} is up to date"
         uncorrected = {
             result.target: result.decision.diffs for result in results if isinstance(result.decision, ReportDrift)
         }
         if uncorrected:
-            message = (
-                f"{self} is left as it is, though it differs from what is declared: see condition {DRIFT_DETECTED}"
-            )
+            message = f"{self} differs from the spec and was not corrected. See the {DRIFT_DETECTED} condition."
             self.drift |= uncorrected
         fields: dict[str, object] = {
             "fully_qualified_name": self.name,
@@ -143,8 +141,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         if not schemas:
             return
         message = (
-            f"it has no effect in {format_names(schemas)}, whose own future grants on this type of object replace those of "
-            "the database: grant it there, too"
+            f"the grant has no effect in {format_names(schemas)}, because schema-level future grants on the same "
+            "object type override database-level ones. Add the grant at the schema level too."
         )
         self._overridden = self.warning_condition(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
 
@@ -193,7 +191,7 @@ def _merge_rows(rows: Iterable[Row]) -> Row:
 
 def warn_dangling_references(deps: Dependencies, managed: ManagedResource, dropped: Target) -> None:
     """Record a warning Event on each cached resource that still references a dropped object."""
-    message = f"{dropped} was dropped, but this manifest names it: what needs it fails until you name another one"
+    message = f"{dropped} was dropped, but the spec still references it. Update the reference to avoid failures."
     for resource in _referencing_resources(deps, managed, dropped):
         deps.record_event(resource, Reason.DANGLING_REFERENCE, message, type_="Warning")
 
@@ -226,6 +224,7 @@ def warn_owner_mismatch(deps: Dependencies, managed: ManagedResource, descriptio
     role = resource.spec.get("useRole") if resource else None
     if role and role not in managed.kind.recipients(managed.spec):
         message = (
-            f"{description}, whose useRole isn't the new owner: name the same role, or grant the new owner to that one"
+            f"{description}, whose useRole is not the new owner. Set useRole to the new owner, or grant the new owner "
+            "to that role."
         )
         deps.record_event(managed.object, Reason.OWNER_MISMATCH, message, type_="Warning")

@@ -99,7 +99,7 @@ async def _send_update(
             if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
                 # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
                 # reports what is needed.
-                message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
+                message = f"cannot update {client.target}: the account lacks CREATE OR ALTER {kind.object_type}"
                 raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
         else:
             deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
@@ -168,8 +168,9 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
             # A transferred object may still exist although our role can no longer see it.
             if transferred and await transferred.observe_ignoring_parent() is not Absence.PROVED:
                 error.remedy = (
-                    f"{transferred.target} was suspended for its transfer, and still is: to resume it, role {client.role} "
-                    "needs OPERATE on it or its owner's role, and the owner all that it runs with."
+                    f"{transferred.target} is still suspended after its ownership transfer. To resume it, role "
+                    f"{client.role} needs OPERATE on it or the owner role, and the owner needs all privileges "
+                    "required to run it."
                 )
                 raise
             if error.error_class is not ErrorClass.MISSING:

@@ -362,7 +362,7 @@ async def test_queue_is_stalled_when_worker_outlives_cancellation(queue: WorkQue
     queue.add(A)
     await take_ready(queue)
     clock.now = STALLED_WORKER_SECONDS + 1
-    assert "hasn't ended" in str(queue.stall_reason())
+    assert "has been running for" in str(queue.stall_reason())
     queue.done(A)
     assert queue.stall_reason() is None
 

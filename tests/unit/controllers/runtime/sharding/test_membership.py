@@ -280,7 +280,7 @@ def test_replica_does_not_start_without_overlap_check(simulation: ShardingSimula
     replica = simulation.start()
     replica.link.loss = 1.0
     simulation.wait(LEASE_SECONDS)
-    assert "it can't be told" in (replica.overlaps.blocker or "")
+    assert "cannot check for overlapping releases" in (replica.overlaps.blocker or "")
     assert not simulation.kube.writes
 
 

@@ -26,7 +26,7 @@ def cluster_with_lease(namespace: str = "other", watches: str | None = "", **spe
 @pytest.mark.parametrize(
     ("kube", "namespaces", "expected"),
     [
-        (cluster_with_lease(watches="a,b"), {"b", "c"}, "works in namespace b:"),
+        (cluster_with_lease(watches="a,b"), {"b", "c"}, "already watches namespace b."),
         (cluster_with_lease(watches="a,b"), {"b", "a"}, "works in namespaces a, b:"),
         (cluster_with_lease(watches="a"), set(), "works in the same namespaces:"),
         (cluster_with_lease(watches=""), {"a"}, "works in the same namespaces:"),

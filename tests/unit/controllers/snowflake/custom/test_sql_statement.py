@@ -111,7 +111,7 @@ async def test_rejected_statement_is_redacted_and_retried_from_failure() -> None
     await env.settle()
     _, reason, message = env.condition()
     assert reason == "TerminalError"
-    assert "statement 2 of 2 of spec.execute (INSERT) was refused with error 001003 (42000)" in message
+    assert "statement 2 of 2 of spec.execute (INSERT) failed with error 001003 (42000)" in message
     assert "hunter2" not in str(env.status)
     assert "hunter2" not in str(env.events)
     await env.settle()
@@ -280,7 +280,7 @@ async def test_read_only_mode_sends_and_claims_nothing() -> None:
     await env.settle()
     assert env.snowflake.ran == []
     assert env.claims == []
-    assert env.status["plan"] == ["run its statements"]
+    assert env.status["plan"] == ["run the statements"]
 
 
 async def test_a_paused_resource_sends_nothing() -> None:

@@ -2,6 +2,6 @@
 # The files are one level down so that they are not stored when freehold-crds is installed alone either.
 apiVersion: v2
 name: definitions
-description: The files and the metadata that freehold-crds renders
+description: CRD files and metadata for the freehold-crds chart
 type: library
 version: 0.1.0

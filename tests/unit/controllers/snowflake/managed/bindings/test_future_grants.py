@@ -40,7 +40,7 @@ async def test_overriding_schema_future_grants_are_reported(
 ) -> None:
     key = rig.apply(kind, "future", spec)
     assert (len(await rig.reconcile(key)), rig.sync_error(key)) == (1, "")
-    assert overridden(rig, key).startswith('it has no effect in "D"."S", whose')
+    assert overridden(rig, key).startswith('the grant has no effect in "D"."S", because')
     rig.kube.writes.clear()
     assert (await rig.reconcile(key), rig.kube.writes) == ([], [])
     rig.sql("REVOKE INSERT ON FUTURE TABLES IN SCHEMA D.S FROM ROLE SYSADMIN")

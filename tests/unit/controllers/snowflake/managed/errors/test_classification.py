@@ -83,7 +83,7 @@ def test_error_class_determines_reason_and_retry(kind: ErrorClass) -> None:
     deletion = deletion_blocked(deletion, read_only=False)
     assert not deletion.keeps_ready
     assert blocked.message == 'database "X": Snowflake error 999999: text'
-    assert deletion.message.startswith('not dropped yet: database "X": Snowflake error 999999: text. To delete')
+    assert deletion.message.startswith('Deletion is blocked: database "X": Snowflake error 999999: text. To delete')
 
 
 def test_unreachable_account_keeps_ready_condition() -> None:

@@ -190,7 +190,7 @@ async def test_outage_during_deletion_delays_drop(
         with pytest.raises(RetryableError):
             await reconciler(env.key)
         assert (env.exists, list(env.snowflake.rows)) == (True, ["W"])
-        assert synced_message(env).startswith("not dropped yet: ")
+        assert synced_message(env).startswith("Deletion is blocked: ")
         env.snowflake.before = lambda _text: None
 
     # This waits until a DROP with a lost response can no longer be in flight.
@@ -211,7 +211,7 @@ async def test_drop_is_blocked_while_crd_cannot_be_read(env: ReconcilerEnv) -> N
         await env.new_reconciler()(env.key)
     assert not env.results("DROP")
     assert env.reason == "DeleteBlocked"
-    assert "Let Freehold read CustomResourceDefinition warehouses.snowflake.freehold.dev" in env.message
+    assert "Allow Freehold to get CustomResourceDefinition warehouses.snowflake.freehold.dev" in env.message
 
     env.annotate(abandon_on_delete="true")
     await env.new_reconciler()(env.key)

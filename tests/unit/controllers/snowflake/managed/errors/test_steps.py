@@ -106,7 +106,7 @@ async def test_statements_use_timeout_of_kind(limit: timedelta | None) -> None:
 async def test_suspend_that_never_takes_effect_is_reported_and_undone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(external, "STEP_WAIT_TIMEOUT", timedelta(seconds=0.01))
     snowflake = RunningWarehouse(suspends=False)
-    with pytest.raises(ReconcileError, match="state STARTED and not yet SUSPENDED"):
+    with pytest.raises(ReconcileError, match="state STARTED instead of SUSPENDED"):
         await change_type(snowflake)
     assert snowflake.sent == ["SUSPEND", RESUME]
 
@@ -120,4 +120,4 @@ def test_permission_error_names_new_owner(owner: str | None, number: int, *, exp
     observation = Observation({**RUNNING, "owner": owner})
     with pytest.raises(SnowflakeError) as refused, client.explain_owner_errors(observation):
         raise SnowflakeError("Insufficient privileges to operate on warehouse 'W'", number=number, sqlstate="42501")
-    assert ("belongs to role OTHER by now: grant that role to R" in str(refused.value)) is expected
+    assert ("is now owned by role OTHER. Grant that role to R" in str(refused.value)) is expected

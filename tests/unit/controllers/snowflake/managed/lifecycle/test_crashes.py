@@ -174,7 +174,7 @@ async def test_database_is_not_dropped_until_caches_are_synced(unsynced: str) ->
     env.delete()
     reconciler = env.new_reconciler()
     env.reflectors[unsynced].synced.clear()
-    with pytest.raises(RetryableError, match="isn't known yet"):
+    with pytest.raises(RetryableError, match="cannot check the contents"):
         await reconciler(env.key)
     assert not env.results("DROP")
     env.reflectors[unsynced].synced.set()

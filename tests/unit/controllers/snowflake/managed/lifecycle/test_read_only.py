@@ -146,7 +146,7 @@ async def test_abandoned_resource_is_neither_finalized_nor_dropped() -> None:
     assert env.exists
     assert env.claims
     assert "plan" not in env.status
-    assert "the resource isn't let go" in env.message
+    assert "the finalizer is not removed" in env.message
 
 
 async def test_deletion_message_does_not_suggest_abandon() -> None:
@@ -181,7 +181,7 @@ async def test_resource_without_object_keeps_finalizer_and_reports_why() -> None
     env.delete()
     await reconcile_read_only(env)
     assert env.exists
-    assert "nothing is let go before they run in ReadWrite" in env.message
+    assert "the finalizer is kept until the controllers run in ReadWrite" in env.message
     env.read_only = False
     await env.settle()
     assert not env.exists

@@ -161,7 +161,7 @@ async def test_unmanaged_contents_block_recreation(env: ReconcilerEnv) -> None:
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
     assert env.reason == "DeleteBlocked"
-    assert "not dropped and created anew yet" in env.message
+    assert "Recreation is blocked" in env.message
     assert not env.results("DROP")
 
 
@@ -175,7 +175,7 @@ async def test_provider_retention_settings_block_recreation(env: ReconcilerEnv, 
     with suppress(RetryableError):
         await reconciler(env.key)
     assert env.reason == "DeleteBlocked"
-    assert "stays: " in env.message
+    assert "cannot be dropped: " in env.message
     assert not env.results("DROP")
 
 

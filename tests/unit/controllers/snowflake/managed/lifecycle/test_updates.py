@@ -100,7 +100,7 @@ async def test_missing_warehouse_is_recreated_or_reported(policies: dict[str, ob
         assert not env.snowflake.rows
     else:
         assert env.reason == "Available"
-        assert ("DriftCorrected", 'warehouse "W" had disappeared and was created anew') in env.events
+        assert ("DriftCorrected", 'warehouse "W" was missing and was recreated') in env.events
 
 
 async def test_create_or_alter_is_used_when_enabled_and_lossless() -> None:

@@ -75,7 +75,7 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     with pytest.raises(ReconcileError) as raised:
         await check
     assert raised.value.reason is Reason.DEPENDENCY_NOT_READY
-    assert "is declared by Table n/t, which hasn't made it yet" in raised.value.message
+    assert "is managed by Table n/t, which has not created it yet" in raised.value.message
 
 
 def crash_free_env() -> ReconcilerEnv:

@@ -176,7 +176,7 @@ async def test_changed_secret_value_waits_for_verification_and_keeps_ready(
     await env.login()
     env.secrets.secret = CachedSecret("2", {"password": b"two"})
     for _ in range(2):
-        with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret") as raised:
+        with pytest.raises(ReconcileError, match="is not verified yet with its current Secret") as raised:
             await env.login()
         assert raised.value.keeps_ready
         assert raised.value.suppress_event
@@ -184,7 +184,7 @@ async def test_changed_secret_value_waits_for_verification_and_keeps_ready(
 
 async def test_unverified_secret_is_not_used_for_first_login(env: ConnectorEnv) -> None:
     env.secrets.secret = CachedSecret("2", {"password": b"one"})
-    with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret"):
+    with pytest.raises(ReconcileError, match="is not verified yet with its current Secret"):
         await env.login()
 
 

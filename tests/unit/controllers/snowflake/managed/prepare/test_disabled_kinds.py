@@ -75,4 +75,4 @@ async def test_resource_of_disabled_kind_blocks_provider_deletion() -> None:
     env.kube.put(KINDS["Table"].resource.path, "t", "n", metadata={"finalizers": [FINALIZER]})
     env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["deletionTimestamp"] = "2030-01-01"
     await ProviderConfigReconciler(without("Table", env.dependencies))(Key(PROVIDER_CONFIG.kind, "n", "default"), 0.0)
-    assert "go first: Table n/t" in str(env.config.status)
+    assert "blocked by 1 resource: Table n/t" in str(env.config.status)

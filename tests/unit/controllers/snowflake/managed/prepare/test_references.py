@@ -59,17 +59,17 @@ async def _resolve(target: Object | None) -> PreparedSpec:
 @pytest.mark.parametrize(
     ("target", "message"),
     [
-        (None, "doesn't exist"),
-        (_warehouse("other", {"name": "O"}), "isn't reconciled yet"),
-        (_warehouse("other", {"name": "O"}, conditions=_ready(generation=1)), "isn't reconciled yet"),
-        (_warehouse("other", {"name": "O"}, conditions=_ready("False")), "isn't ready: Because"),
+        (None, "not found"),
+        (_warehouse("other", {"name": "O"}), "is not reconciled yet"),
+        (_warehouse("other", {"name": "O"}, conditions=_ready(generation=1)), "is not reconciled yet"),
+        (_warehouse("other", {"name": "O"}, conditions=_ready("False")), "is not ready: Because"),
         (
             _warehouse("other", {"name": "O"}, deleting=True, conditions=_ready()),
-            "is being deleted: delete this resource, too, or refer to another one",
+            "is being deleted. Delete this resource too, or change the reference.",
         ),
         (
             _warehouse("other", {"name": "O"}, conditions=_ready(), account="ORG.ELSE"),
-            "lives in account ORG.ELSE, not in ORG.ACC",
+            "is in account ORG.ELSE, not in ORG.ACC",
         ),
     ],
 )
@@ -107,13 +107,13 @@ async def test_resolution_sets_condition_without_changing_spec() -> None:
     assert _resolved_condition(env) == (
         "False",
         "DependencyNotReady",
-        "Warehouse n/other in spec.fallbackWarehouseRef doesn't exist",
+        "Warehouse n/other in spec.fallbackWarehouseRef not found",
     )
     other = {"name": "O"}
     status = {"conditions": _ready(), "account": "O.A"}
     env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec=other, status=status)
     await env.new_reconciler()(env.key)
-    assert _resolved_condition(env) == ("True", "Available", "what it refers to is ready: Warehouse n/other")
+    assert _resolved_condition(env) == ("True", "Available", "all references are ready: Warehouse n/other")
     assert env.kube.objects[env.store_key]["spec"] == written
 
 
@@ -130,7 +130,7 @@ async def test_resource_stays_ready_while_referenced_resource_updates() -> None:
     await env.new_reconciler()(env.key)
     assert env.reason == "Available"
     env.kube.put(env.path, "other", "n", metadata={"generation": 3}, spec=other.spec, status=status)
-    with pytest.raises(RetryableError, match="isn't reconciled yet"):
+    with pytest.raises(RetryableError, match="is not reconciled yet"):
         await env.new_reconciler()(env.key)
     assert env.reason == "Available"
     assert _resolved_condition(env)[0] == "False"
@@ -190,7 +190,7 @@ async def test_reference_cycle_is_reported(chain: dict[str, Object], cycle: str 
     with pytest.raises(ReconcileError) as raised:
         await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
     cycle_text = cycle and " -> ".join(f"Warehouse team/{name}" for name in cycle.split(" -> "))
-    reported = f"waits for this resource in turn ({cycle_text}): leave one" if cycle else "isn't reconciled yet"
+    reported = f"is part of a reference cycle ({cycle_text}). Remove one" if cycle else "is not reconciled yet"
     assert reported in raised.value.message
     assert raised.value.suppress_event is not bool(cycle)
 
@@ -214,7 +214,7 @@ async def test_resource_is_not_ready_when_referenced_object_is_lost(reason: str,
     (reported,) = _ready("False")
     lost = {**status, "conditions": [{**reported, "reason": reason}]}
     env.kube.put(env.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=lost)
-    with pytest.raises(RetryableError, match=f"isn't ready: {reason}"):
+    with pytest.raises(RetryableError, match=f"is not ready: {reason}"):
         await env.new_reconciler()(env.key)
     assert (env.reason == "Available") is ready
 

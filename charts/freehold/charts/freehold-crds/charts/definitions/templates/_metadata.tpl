@@ -1,4 +1,4 @@
-{{/* The line `metadata:` of a CRD, with the labels and annotations of a release, between two line breaks. */}}
+{{/* A CRD's `metadata:` key with the release's labels and annotations. Starts and ends with a newline. */}}
 {{- define "freehold-crds.metadata" }}
 metadata:
   labels:

@@ -123,7 +123,7 @@ certificates:
   # switch to a new CA. Leave it empty if another tool injects the bundle into the webhook configuration.
   caBundle: ''
 
-# Default statement rate limits for an account whose ProviderConfigs set no `rate_limit`.
+# Default statement rate limits for an account whose ProviderConfigs set no `rateLimit`.
 rateLimit:
   # Rate limit for each controller process.
   perController:

@@ -136,7 +136,7 @@ def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
 
 def test_logs_work_and_exec_points_to_cluster_demo(demo: RunningDemo) -> None:
     account = "--namespace freehold-system deployment/freehold-account"
-    assert "holds 64 of 64 shards" in demo.shell(f"kubectl logs {account}")
+    assert "owns 64 of 64 shards" in demo.shell(f"kubectl logs {account}")
     assert len(demo.shell(f"kubectl logs {account} --tail=1").splitlines()) == 1
     assert "make demo-cluster" in demo.attempt(f"kubectl exec {account} -- true").stdout
 

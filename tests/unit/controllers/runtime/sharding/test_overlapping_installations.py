@@ -27,11 +27,11 @@ def cluster_with_lease(namespace: str = "other", watches: str | None = "", **spe
     ("kube", "namespaces", "expected"),
     [
         (cluster_with_lease(watches="a,b"), {"b", "c"}, "already watches namespace b."),
-        (cluster_with_lease(watches="a,b"), {"b", "a"}, "works in namespaces a, b:"),
-        (cluster_with_lease(watches="a"), set(), "works in the same namespaces:"),
-        (cluster_with_lease(watches=""), {"a"}, "works in the same namespaces:"),
-        (cluster_with_lease(watches=None), {"a"}, "works in the same namespaces:"),
-        (cluster_with_lease(watches=""), set(), "works in the same namespaces:"),
+        (cluster_with_lease(watches="a,b"), {"b", "a"}, "already watches namespaces a, b."),
+        (cluster_with_lease(watches="a"), set(), "already watches the same namespaces."),
+        (cluster_with_lease(watches=""), {"a"}, "already watches the same namespaces."),
+        (cluster_with_lease(watches=None), {"a"}, "already watches the same namespaces."),
+        (cluster_with_lease(watches=""), set(), "already watches the same namespaces."),
     ],
 )
 async def test_overlapping_installation_is_reported(kube: MemoryKube, namespaces: set[str], expected: str) -> None:

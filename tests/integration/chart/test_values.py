@@ -248,7 +248,7 @@ def test_notes_describe_only_enabled_components(
         ("certificates.mode=selfManaged,certificates.issuerRef.name=x", "issuerRef requires certificates.mode"),
         ("certificates.mode=selfManaged,metrics.tls.enabled=true", "requires metrics.tls.secretName"),
         ("metrics.authentication=true", "requires metrics.tls.enabled"),
-        ("metrics.port=8080", "metrics.port=8080 is taken"),
+        ("metrics.port=8080", "metrics.port=8080 is reserved"),
     ],
 )
 def test_invalid_values_are_rejected(release: Release, values: str, message: str) -> None:

@@ -1,1 +1,1 @@
-"""The controllers' runtime: from changes of resources, by way of a keyed queue, to calls of a reconciler."""
+"""The controller runtime: watches, the work queue, workers and sharding."""

@@ -139,7 +139,7 @@ def test_listed_namespace_uses_workload_identity_without_secret(empty_tenant: Te
     listed = Tenant(empty_tenant.control_plane, empty_tenant.emulator, WORKLOAD_NAMESPACE).create_namespace()
     listed.apply_provider(None, authenticationType="WorkloadIdentity", credentials=None)
     (message,) = listed.wait_for_reason("providerconfig", "default", "Available")
-    assert "user WALTER in role FREEHOLD" in message
+    assert "user WALTER with role FREEHOLD" in message
     listed.apply("Warehouse", "wh", spec={"name": name})
     listed.wait_ready("warehouse", "wh")
     listed.delete_namespace()

@@ -197,7 +197,7 @@ class CredentialProtector:
             return
 
     async def _other_secret_names(self, config: Object) -> Sequence[str]:
-        """List the Secrets of the namespace's other ProviderConfigs. The read is live, because a release may be final."""
+        """List the Secrets of the namespace's other ProviderConfigs. Reads live, because a release may be final."""
         listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
         return [secret_name(each.spec) for each in listed if each.name != config.name]
 

@@ -7,7 +7,7 @@ A DROP is sent only if it passes three checks, in this order:
    and no policy or annotation retains it.
 3. `find_drop_blocker` in `drop.py` finds no lockout, drop cap or content. Child resources block it even earlier.
 
-`_observe_and_drop` runs the last two. It also checks that the ProviderConfig may be used and leads to the claim's
+`_observe_and_drop` runs the last two. It also checks that the ProviderConfig may be used and uses the claim's
 account. `drop` in `drop.py` then sends the statement.
 
 Deletion does not depend on references, the original permissions or the rest of the spec, because these may be gone.

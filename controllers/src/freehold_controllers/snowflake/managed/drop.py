@@ -1,7 +1,7 @@
 """The last checks before a DROP, and the DROP itself.
 
-Two decisions lead here, and both require proof of ownership: `Drop` from `planner/decide_deletion.py` (by way of
-`delete.py`) and `Recreate` from `planner/decide.py` (by way of `reconciler.py`).
+Two decisions lead here, and both require proof of ownership: `Drop` from `planner/decide_deletion.py` (through
+`delete.py`) and `Recreate` from `planner/decide.py` (through `reconciler.py`).
 
 - `find_drop_blocker` checks for lockout, the drop cap and content. The content queries are in `observer/preflight.py`.
 - `check_recreatable` adds the checks that `delete.py` has already made for a deletion.

@@ -291,7 +291,8 @@ def test_only_one_overlapping_installation_is_active_at_a_time(simulation: Shard
     simulation.wait(LEASE_SECONDS)
     (winner,) = filter(owns_all_shards, installations)
     installations.remove(winner)
-    assert all(f"in namespace {winner.namespace} works" in (each.overlaps.blocker or "") for each in installations)
+    overlap = f"in namespace {winner.namespace} already watches"
+    assert all(overlap in (each.overlaps.blocker or "") for each in installations)
     winner.terminate()
     simulation.until(lambda: any(map(owns_all_shards, installations)), LEASE_SECONDS)
 

@@ -50,7 +50,7 @@ def _parameter_row(parameter: Any) -> str:
     text = [parameter.help or ""]
     if isinstance(choices := parameter.type_descriptor.annotation, EnumType):
         text.append(f"One of {', '.join(map('`{}`'.format, choices))}.")
-    if parameter.multiple and "several times" not in text[0]:
+    if parameter.multiple and "Can be repeated" not in text[0]:
         text.append("Can be repeated.")
     return f"| {names} | {default} | {' '.join(text)} |"
 

@@ -455,7 +455,7 @@ async def test_denial_is_confirmed_with_live_reads(env: AdmissionEnv) -> None:
 
 async def test_denial_attempts_claim_once(env: AdmissionEnv) -> None:
     def refused() -> float:
-        return REGISTRY.get_sample_value("freehold_admission_claims_total", {"outcome": "refused"}) or 0.0
+        return REGISTRY.get_sample_value("freehold_admission_claims_total", {"outcome": "denied"}) or 0.0
 
     await env.submit_database("b")
     env.store_database("b")

@@ -1,1 +1,1 @@
-"""The validating admission webhook: it computes identities, claims them, and refuses a second owner."""
+"""The validating admission webhook, which claims each object and denies a second owner."""

@@ -41,7 +41,7 @@ _ADMITTED_KINDS: Mapping[tuple[str, str], DeclaredKind] = {
 
 REQUESTS = Counter(
     "freehold_admission_requests",
-    "Admission requests by kind, operation, verdict (allowed, denied, undecided) and, unless allowed, its reason.",
+    "Admission requests by kind, operation, verdict (allowed, denied, undecided) and reason (empty if allowed).",
     ["kind", "operation", "verdict", "reason"],
     registry=REGISTRY,
 )
@@ -54,12 +54,13 @@ DURATION = Histogram(
 )
 CLAIMS = Counter(
     "freehold_admission_claims",
-    "Claims that admission asked for, by outcome (created, taken, kept, refused, undecided); dry runs don't count.",
+    "Claims requested during admission, by outcome (created, taken, kept, transfer_pending, denied, undecided). "
+    "Excludes dry runs.",
     ["outcome"],
     registry=REGISTRY,
 )
 
-_CLAIM_LABELS = {TransferPending: "awaiting", ClaimConflict: "refused", HolderUnknown: "undecided"}
+_CLAIM_LABELS = {TransferPending: "transfer_pending", ClaimConflict: "denied", HolderUnknown: "undecided"}
 
 _log = logging.getLogger(__name__)
 
@@ -117,17 +118,17 @@ class AdmissionValidator:
         except InvalidName as error:
             result = denied(Cause.INVALID, str(error))
         except ValidationError as error:
-            reason = f"this release can't read its spec: {format_validation_error(error)}"
+            reason = f"this version of Freehold cannot read the spec: {format_validation_error(error)}"
             result = _not_checked(Cause.UNREADABLE_SPEC, requester, reason)
         except TimeoutError:
-            reason = f"the API server didn't answer within {self._timeout:g} s"
+            reason = f"the API server did not respond within {self._timeout:g}s"
             result = _not_checked(Cause.API_SERVER_UNAVAILABLE, requester, reason)
         except ApiError as error:
             result = _not_checked(Cause.API_SERVER_UNAVAILABLE, requester, str(error))
         except Exception as error:
             # Log our own bugs, but do not let them block every user.
-            _log.exception("a request could not be decided")
-            result = _not_checked(Cause.FAULT, requester, f"internal error {error!r}")
+            _log.exception("admission review failed")
+            result = _not_checked(Cause.INTERNAL_ERROR, requester, f"internal error: {error!r}")
         if result.outcome is not Outcome.ALLOWED and only_pauses(new, request.old):
             result = ALLOWED.with_warnings(result.message, *result.warnings)
         _record_decision(request, requester, result, time.monotonic() - started)
@@ -167,12 +168,11 @@ def _blocked(finding: Finding, requester: Holder) -> AdmissionResult:
     if finding.cause != Cause.DEPENDENCY:
         return _not_checked(finding.cause, requester, message)
     # The requester is not named, because kubectl prints identical warnings only once per command.
-    message += "; until that changes, what refers to it isn't checked"
-    return undecided(finding.cause, message)
+    return undecided(finding.cause, f"{message.removesuffix('.')}. Resources that reference it cannot be checked yet")
 
 
 def _not_checked(cause: str, requester: Holder, reason: str) -> AdmissionResult:
-    return undecided(cause, f"not checked whether {requester} may own its object: {reason}")
+    return undecided(cause, f"cannot check ownership for {requester}: {reason}")
 
 
 def _record_decision(request: AdmissionRequest, requester: Holder, result: AdmissionResult, seconds: float) -> None:

@@ -43,18 +43,24 @@ from freehold_webhook.server import AdmissionServer
 def main() -> None:
     """Entry point."""
     gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
-    typer.run(run)
+    app = typer.Typer(add_completion=False, rich_markup_mode=None)
+    app.command()(run)
+    app()
 
 
 @with_option_groups
 def run(
-    certificate_dir: Annotated[Path, typer.Option(help="Folder of tls.crt and tls.key, such as a mounted Secret.")],
+    certificate_dir: Annotated[
+        Path, typer.Option(help="Directory with tls.crt and tls.key, such as a mounted Secret.")
+    ],
     endpoints: Endpoints,
     self_managed_secret: Annotated[
         str,
-        typer.Option(help="NAMESPACE/NAME of a Secret for certificates that we make; it fills certificate-dir."),
+        typer.Option(
+            help="NAMESPACE/NAME of a Secret for self-signed certificates, which are copied to --certificate-dir."
+        ),
     ] = "",
-    configuration_name: Annotated[str, typer.Option(help="Our ValidatingWebhookConfiguration.")] = "freehold",
+    configuration_name: Annotated[str, typer.Option(help="Name of the ValidatingWebhookConfiguration.")] = "freehold",
     port: Annotated[int, typer.Option(help="Port of the admission server.")] = 9443,
     allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
     workload_identity_namespaces: WorkloadIdentityNamespaces = "",
@@ -63,11 +69,11 @@ def run(
     sql_statement_words: SqlStatementWords = "",
     sql_statement_denied: SqlStatementDenied = "",
     disabled_kinds: DisabledKinds = "",
-    strict: Annotated[bool, typer.Option("--strict", help="Deny what can't be checked.")] = False,
+    strict: Annotated[bool, typer.Option("--strict", help="Deny requests that cannot be checked.")] = False,
     timeout: Annotated[
-        float, typer.Option(help="Seconds for a decision; less than timeoutSeconds of the configuration.")
+        float, typer.Option(help="Time limit of a decision in seconds. Must be less than the webhook's timeoutSeconds.")
     ] = DECISION_TIMEOUT_SECONDS,
-    drain: Annotated[float, typer.Option(help="Seconds of service after SIGTERM.")] = 5.0,
+    drain: Annotated[float, typer.Option(help="Seconds to keep serving after SIGTERM.")] = 5.0,
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
 ) -> None:
@@ -75,12 +81,12 @@ def run(
     logs.configure(log_level, log_format)
     namespace, _, secret = self_managed_secret.partition("/")
     if self_managed_secret and not (namespace and secret):
-        raise typer.BadParameter(f"--self-managed-secret is NAMESPACE/NAME, not {self_managed_secret!r}")
+        raise typer.BadParameter(f"--self-managed-secret must be NAMESPACE/NAME, got {self_managed_secret!r}")
     if not secret:
         try:
             WebhookCertificate(certificate_dir)
         except CertificateError as error:
-            raise typer.BadParameter(f"no certificate to begin with: {error}") from error
+            raise typer.BadParameter(f"cannot load the serving certificate: {error}") from error
     with tracing.export_spans("freehold-webhook"):
         asyncio.run(
             serve(

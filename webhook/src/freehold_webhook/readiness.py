@@ -21,12 +21,12 @@ from freehold.telemetry.tls import CertificateError, ServingCertificate
 
 CERTIFICATE_EXPIRY = Gauge(
     "freehold_webhook_certificate_expiry_timestamp_seconds",
-    "When the certificate that is served expires, in Unix time.",
+    "Expiry of the serving certificate, in Unix time.",
     registry=REGISTRY,
 )
 CERTIFICATE_FAILURES = Counter(
     "freehold_webhook_certificate_failures",
-    "New certificates that could not be loaded; the old one is still served.",
+    "Failures to load a new certificate. The previous certificate remains in use.",
     registry=REGISTRY,
 )
 
@@ -91,7 +91,7 @@ class Readiness:
         """Track the ValidatingWebhookConfiguration named `configuration`."""
         self._kube = kube
         self._configuration = configuration
-        self.error: str | None = "there is no certificate to serve yet"
+        self.error: str | None = "waiting for the serving certificate"
 
     async def run(self, certificate: WebhookCertificate) -> None:
         """Check the certificate against the webhook configuration periodically until canceled."""
@@ -105,11 +105,11 @@ class Readiness:
             configuration = await self._kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, self._configuration)
             self.error = ca_bundle_error(configuration, certificate)
         except NotFound:
-            self.error = f"there is no ValidatingWebhookConfiguration {self._configuration}"
+            self.error = f"ValidatingWebhookConfiguration {self._configuration} not found"
         except ApiError as error:
             # A ready replica stays ready. Otherwise admission would be skipped after an API server restart.
             if self.error is not None:
-                self.error = f"the webhook configuration can't be read: {error}"
+                self.error = f"cannot read the webhook configuration: {error}"
         if self.error != before:
             _log.info("%s", "ready" if self.error is None else f"not ready: {self.error}")
 
@@ -120,10 +120,12 @@ def ca_bundle_error(configuration: Object, certificate: WebhookCertificate) -> s
         client_config = webhook["clientConfig"]
         bundle = base64.b64decode(client_config.get("caBundle") or "").decode()
         if not bundle:
-            return f"webhook {webhook['name']} has no caBundle yet: whoever issues the certificate fills it in"
+            return f"webhook {webhook['name']} has no caBundle yet; waiting for the certificate issuer to inject it"
         name = server_name(client_config)
         if error := certificate.verification_error(bundle, name):
-            return f"the caBundle of webhook {webhook['name']} doesn't verify our certificate for {name}: {error}"
+            return (
+                f"the caBundle of webhook {webhook['name']} does not verify the serving certificate for {name}: {error}"
+            )
     return None
 
 

@@ -112,9 +112,9 @@ def parse_review(body: bytes) -> AdmissionRequest:
     try:
         request = _Review.model_validate(orjson.loads(body)).request
     except orjson.JSONDecodeError as error:
-        raise MalformedReview(f"not JSON: {error}") from error
+        raise MalformedReview(f"invalid JSON: {error}") from error
     except ValidationError as error:
-        raise MalformedReview(f"not an AdmissionReview of {API_VERSION}: {format_validation_error(error)}") from error
+        raise MalformedReview(f"invalid {API_VERSION} AdmissionReview: {format_validation_error(error)}") from error
     return AdmissionRequest(
         uid=request.uid,
         operation=request.operation,
@@ -132,13 +132,14 @@ def parse_review(body: bytes) -> AdmissionRequest:
 def build_response(request: AdmissionRequest, result: AdmissionResult, *, strict: bool) -> bytes:
     """Return the AdmissionReview response as JSON. If `strict` is true, an undecided request is denied."""
     denials, warnings = [], list(result.warnings)
+    problem = result.message.removesuffix(".")
     match result.outcome, strict:
         case Outcome.DENIED, _:
             denials.append(result.message)
         case Outcome.UNDECIDED, True:
-            denials.append(f"{result.message}. This installation denies what can't be checked: try again")
+            denials.append(f"{problem}. Strict admission denies requests that cannot be checked; retry later.")
         case Outcome.UNDECIDED, False:
-            warnings.append(f"{result.message}. Freehold decides later: see the condition Ready")
+            warnings.append(f"{problem}. The controller will check again; see the Ready condition.")
     response: dict[str, Any] = {"uid": request.uid, "allowed": not denials}
     if denials:
         # Use 403, like RBAC. kubectl would retry a 409 and print a 422 as a schema violation.

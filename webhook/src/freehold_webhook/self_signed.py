@@ -259,14 +259,14 @@ class SelfSignedCertificates:
         try:
             await self.sync()
         except NotFound as error:
-            problem = f"{error}: it comes with the chart, apply that again"
+            problem = f"{error}; reapply the chart to recreate it"
         except Conflict:
             # Another replica or a helm upgrade wrote first. The next sync reads its result.
             return False
         except ApiError as error:
             problem = str(error)
         if problem and problem != self._last_error:
-            _log.error("the certificates can't be maintained: %s", problem)
+            _log.error("cannot sync the self-signed certificates: %s", problem)
         self._last_error = problem
         return not problem
 
@@ -280,7 +280,7 @@ class SelfSignedCertificates:
         if desired != stored:
             encoded = {key: base64.b64encode(value).decode() for key, value in desired.items()}
             await self._kube.replace(SECRETS, {**secret.raw, "data": encoded})
-            _log.info("certificates were renewed")
+            _log.info("renewed the self-signed certificates")
         self._uid = secret.uid
         return desired
 
@@ -292,7 +292,7 @@ class SelfSignedCertificates:
         for each in changed["webhooks"]:
             each["clientConfig"]["caBundle"] = desired
         await self._kube.replace(VALIDATING_WEBHOOK_CONFIGURATIONS, changed)
-        _log.info("the API server was told to trust new certificates")
+        _log.info("updated the caBundle of the webhook configuration")
 
     def _write_files(self, data: Mapping[str, bytes]) -> None:
         for name in (LEAF, LEAF_KEY):

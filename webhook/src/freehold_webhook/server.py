@@ -64,11 +64,11 @@ class AdmissionServer:
         try:
             request = parse_review(await http.read())
         except (MalformedReview, web.RequestPayloadError) as error:
-            _log.warning("a request is refused: %s", error)
+            _log.warning("rejected a malformed request: %s", error)
             return web.Response(status=400, text=f"{error}\n")
         except OSError as error:
             # The API server disconnects when its own client does or when its timeout expires.
-            _log.info("a request was broken off: %s", error)
+            _log.info("client disconnected during a request: %s", error)
             return web.Response(status=400)
         with tracing.span("admission", _span_attributes(request)) as span:
             result = await self._admission.review(request)

@@ -77,7 +77,7 @@ def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterat
     spec_hash = hashes.spec_hash(new.kind, new.spec)
     if validation.force_new_confirmed(new.resource.annotations, spec_hash):
         for each in changes:
-            yield warning(f"{each}: the object is dropped and created again, as {FORCE_NEW_ANNOTATION} orders")
+            yield warning(f"{each}: the object will be dropped and recreated, as confirmed by {FORCE_NEW_ANNOTATION}")
     else:
         yield error(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(changes, spec_hash))
 
@@ -127,12 +127,12 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
     if isinstance(provider, Unresolved):
         # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
         foreign = provider.ref.namespace != namespace
-        redacted = f"{provider.ref} doesn't exist yet, or can't be read" if foreign else ""
+        redacted = f"{provider.ref} is missing or unreadable" if foreign else ""
         yield missing_dependency(str(provider), redacted=redacted)
     elif denial := await access_denial(provider, request, subject.get, subject.policy):
         yield error(denial.reason, denial.message, tolerable=tolerable)
     else:
-        yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows it",))
+        yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))
 
 
 async def access_denial(

@@ -48,12 +48,12 @@ async def class_exists(subject: CustomSubject) -> AsyncIterator[Finding]:
     if subject.creating:
         yield error(Cause.INVALID, format_parent_missing(reference))
     else:
-        yield missing_dependency(f"{reference} doesn't exist")
+        yield missing_dependency(f"{reference} not found")
 
 
 def format_parent_missing(reference: ResourceRef) -> str:
     """Format the denial for a resource whose parent does not exist."""
-    return f"spec.{reference.field}: there is no {reference.display_name}: apply that first, or name another one"
+    return f"spec.{reference.field}: {reference.display_name} not found; create it first or use another one"
 
 
 async def parent_usable(subject: CustomSubject) -> AsyncIterator[Finding]:
@@ -63,15 +63,15 @@ async def parent_usable(subject: CustomSubject) -> AsyncIterator[Finding]:
     if (parent := await subject.read(path, reference)) is None:
         return
     if subject.creating and parent.deleting:
-        remedy = "name another one, or wait until it is gone"
-        yield error(Cause.INVALID, f"spec.{reference.field}: {reference.display_name} is being deleted: {remedy}")
+        remedy = "use another one or wait until the deletion completes"
+        yield error(Cause.INVALID, f"spec.{reference.field}: {reference.display_name} is being deleted; {remedy}")
     try:
         if isinstance(spec, PostgresClusterSpec):
             merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
         else:
             parent.parsed(PostgresClusterSpec)
     except ValidationError as invalid:
-        problem = f"has a spec that this release can't read: {format_validation_error(invalid)}"
+        problem = f"has a spec that this version of Freehold cannot read: {format_validation_error(invalid)}"
         yield missing_dependency(f"{reference} {problem}")
 
 

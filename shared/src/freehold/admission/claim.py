@@ -46,9 +46,9 @@ async def account_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims
         identity = held.spec.identity
         yield error(
             Cause.IDENTITY_CHANGED,
-            f"{held.spec.holder} owns {identity.fqn} in account {identity.account.name} ({identity.account.key}), and "
-            f"providerRef would lead to account {account.name} ({account.key}): leave it as it is, or delete the "
-            "resource and apply it again",
+            f"{held.spec.holder} owns {identity.fqn} in account {identity.account.name} ({identity.account.key}), but "
+            f"spec.providerRef points to account {account.name} ({account.key}). Revert the change, or delete and "
+            "recreate the resource.",
         )
 
 
@@ -74,7 +74,7 @@ async def _added_by_snowflake_kind(subject: SnowflakeSubject) -> _Added:
         # A name that was already invalid identifies no object.
         return None
     if subject.spec.management_policies.observe_only:
-        return Finding(Severity.OK, ("it only observes, so it claims nothing",))
+        return Finding(Severity.OK, ("the resource is observe-only and needs no claim",))
     provider = resolution.provider
     if provider.account is None:
         name = f"{provider.namespace}/{provider.name}"

@@ -24,34 +24,30 @@ def _validate_disabled_kinds(text: str) -> str:
     return text
 
 
-AllowedHosts = Annotated[str, typer.Option(help="Hosts that ProviderConfigs may point to, separated by commas.")]
+AllowedHosts = Annotated[str, typer.Option(help="Comma-separated hosts that ProviderConfigs may connect to.")]
 WorkloadIdentityNamespaces = Annotated[
-    str, typer.Option(help="Namespaces that may log in by our workload identity, separated by commas.")
+    str, typer.Option(help="Comma-separated namespaces that may log in with Freehold's workload identity.")
 ]
 DEFAULT_ALLOWED_HOSTS = ",".join(SNOWFLAKE_HOSTS)
 """Default value of --allowed-hosts."""
-AllowedPrivilegedRoles = Annotated[
-    str, typer.Option(help="Privileged roles that resources may work with, separated by commas.")
-]
-ConflictDetail = Annotated[
-    OwnerDetail, typer.Option(help="What is told of the owner of an object that a resource can't have.")
-]
-SqlStatements = Annotated[bool, typer.Option("--sql-statements", help="Run what SQLStatements hold.")]
+AllowedPrivilegedRoles = Annotated[str, typer.Option(help="Comma-separated privileged roles that resources may use.")]
+ConflictDetail = Annotated[OwnerDetail, typer.Option(help="How much a conflict message reveals about the owner.")]
+SqlStatements = Annotated[bool, typer.Option("--sql-statements", help="Enable the execution of SQLStatements.")]
 SqlStatementWords = Annotated[
     str,
-    typer.Option(help="Words that SQLStatements may begin with, separated by commas; any by default."),
+    typer.Option(help="Comma-separated keywords that a statement in a SQLStatement may start with. Defaults to any."),
 ]
 SqlStatementDenied = Annotated[
-    str, typer.Option(help='Words that they may not hold one after the other, as in "DROP DATABASE", likewise.')
+    str, typer.Option(help='Comma-separated phrases that SQLStatements must not contain, such as "DROP DATABASE".')
 ]
 DisabledKinds = Annotated[
     str,
     typer.Option(
-        callback=_validate_disabled_kinds, help="Kinds that are neither watched nor admitted, separated by commas."
+        callback=_validate_disabled_kinds, help="Comma-separated kinds to disable. They are not watched or admitted."
     ),
 ]
-LogLevel = Annotated[str, typer.Option(help="debug, info, warning or error.")]
-LogFormat = Annotated[logs.Format, typer.Option(help="json or text.")]
+LogLevel = Annotated[str, typer.Option(help="Log level: debug, info, warning or error.")]
+LogFormat = Annotated[logs.Format, typer.Option(help="Log format.")]
 
 
 def with_option_groups(command: Callable[..., None]) -> Callable[..., None]:

@@ -34,7 +34,7 @@ class Cause(StrEnum):
     DEPENDENCY = "DependencyNotReady"
     UNREADABLE_SPEC = "UnreadableSpec"
     API_SERVER_UNAVAILABLE = "APIServerUnavailable"
-    FAULT = "InternalError"
+    INTERNAL_ERROR = "InternalError"
 
 
 @dataclass(frozen=True, slots=True)

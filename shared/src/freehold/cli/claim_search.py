@@ -1,3 +1,5 @@
+"""Search for claims by object name and print them."""
+
 from __future__ import annotations
 
 import asyncio
@@ -12,6 +14,7 @@ import typer
 
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding, Identity, Name, split_arguments
+from freehold.base.text import pluralize
 from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimedIdentity, ClaimSpec
 from freehold.claims.rules import Liveness
@@ -52,18 +55,18 @@ async def search_claims(store: ClaimStore, predicate: Callable[[ClaimSpec], bool
         async for page in store.pages():
             scanned += len(page)
             matches += (claim for claim in page if predicate(claim.spec))
-            status.update(f"{scanned:,} claims read, {len(matches):,} found")
+            status.update(f"read {pluralize(scanned, 'claim')}, {len(matches):,} matching")
     return sorted(matches, key=lambda claim: (claim.spec.holder.key, claim.spec.identity.fqn))
 
 
 async def with_liveness(store: ClaimStore, claims: Sequence[Claim]) -> list[ClaimEntry]:
     """Check the liveness of each claim, preserving their order."""
     entries: list[ClaimEntry] = []
-    with console.err.status("looking at holders") as status:
+    with console.err.status("checking holders") as status:
         for start in range(0, len(claims), LIVENESS_BATCH_SIZE):
             batch = claims[start : start + LIVENESS_BATCH_SIZE]
             entries += map(ClaimEntry, batch, await asyncio.gather(*(check_liveness(store, claim) for claim in batch)))
-            status.update(f"{len(entries):,} of {len(claims):,} holders looked at")
+            status.update(f"checking holders: {len(entries):,} of {len(claims):,}")
     return entries
 
 
@@ -106,13 +109,11 @@ def _format_age(age: timedelta) -> str:
 _NAME_AND_ARGUMENTS = re.compile(r'((?:"(?:[^"]|"")++"|[^"(])++)(\(.*\))?')
 
 AccountOption = Annotated[
-    str | None, typer.Option(help="Only in this account: ORGANIZATION.ACCOUNT, or REGION.LOCATOR as claims have it.")
+    str | None, typer.Option(help="Filter by account, given as ORGANIZATION.ACCOUNT or REGION.LOCATOR.")
 ]
 ClassOption = Annotated[
     str | None,
-    typer.Option(
-        "--class", "--kind", help="Only in this name space: a class such as TABLE, or a kind that lives in it."
-    ),
+    typer.Option("--class", "--kind", help="Filter by object class, such as TABLE, or by a kind in that class."),
 ]
 
 
@@ -163,8 +164,8 @@ def parse_object_query(text: str, account: str | None, namespace_class: str | No
     try:
         return ObjectQuery(_parse_name(text.strip()), account, object_class)
     except InvalidName as error:
-        remedy = "write DB.SCHEMA.NAME, and in double quotes what isn't stored in upper case"
-        raise console.fail(f"{error}: {remedy}", console.EXIT_USAGE) from error
+        remedy = "use DB.SCHEMA.NAME, with double quotes around parts that are not uppercase"
+        raise console.fail(f"{error}; {remedy}", console.EXIT_USAGE) from error
 
 
 def is_in_account(claimed: ClaimedIdentity, account: str | None) -> bool:
@@ -180,7 +181,7 @@ def _parse_name(text: str) -> Name | Binding:
             return parsed
     name_match = _NAME_AND_ARGUMENTS.fullmatch(text)
     if name_match is None:
-        raise InvalidName(f"not the name of an object: {text!r}")
+        raise InvalidName(f"invalid object name {text!r}")
     parts = split(name_match[1].strip())
     if name_match[2] is None:
         return Name(parts)

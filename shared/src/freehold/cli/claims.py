@@ -39,9 +39,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.snowflake.kinds.registry import KINDS
 
-app = typer.Typer(
-    name="claims", help="Who owns what, and why a resource is refused; see docs/guides/cli.md.", no_args_is_help=True
-)
+app = typer.Typer(name="claims", help="Inspect and release ownership claims.", no_args_is_help=True)
 
 _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 
@@ -55,21 +53,26 @@ class OriginFilter(StrEnum):
 
 
 ClaimArgument = Annotated[
-    str, typer.Argument(metavar="CLAIM", help="Name of the claim, or of its object: DB.SCHEMA.TABLE.")
+    str, typer.Argument(metavar="CLAIM", help="Name of the claim or of its object, such as DB.SCHEMA.TABLE.")
 ]
 
 
 @app.command("list")
 def list_(
-    kind: Annotated[str | None, typer.Option(help="Only of holders of this kind; short names do.")] = None,
-    namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Only of holders in it.")] = None,
+    kind: Annotated[str | None, typer.Option(help="Filter by the holder's kind or its short name.")] = None,
+    namespace: Annotated[
+        str | None, typer.Option("--namespace", "-n", help="Filter by the holder's namespace.")
+    ] = None,
     account: AccountOption = None,
     origin: Annotated[
-        OriginFilter | None, typer.Option(help="Only with this proof of ownership, or with none.")
+        OriginFilter | None, typer.Option(help="Filter by how the holder came to own the object.")
     ] = None,
     liveness: Annotated[
         list[Liveness] | None,
-        typer.Option(help="Only those that are so, told by looking at every holder; may be given several times."),
+        typer.Option(
+            metavar="<live|free|unknown>",
+            help="Filter by liveness: live, free or unknown. Reads every holder. Can be repeated.",
+        ),
     ] = None,
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
@@ -98,19 +101,19 @@ def list_(
     entries, now = run_in_cluster(fetch, context)
     print_claims(entries, now, output)
     if not entries:
-        raise console.fail("no claim matches")
+        raise console.fail("no matching claims found")
 
 
 @app.command()
 def show(
-    which: ClaimArgument,
+    claim: ClaimArgument,
     account: AccountOption = None,
     namespace_class: ClassOption = None,
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Show the details of a claim and whether it is still in effect."""
-    entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
+    """Show the details and the liveness of a claim."""
+    entry = _load_entry(_parse_claim_argument(claim, account, namespace_class), context)
     if output is OutputFormat.JSON:
         console.print_json(entry.to_json())
     else:
@@ -119,10 +122,13 @@ def show(
 
 @app.command()
 def explain(
-    kind: Annotated[str | None, typer.Argument(metavar="KIND", help="Kind of a resource; short names do.")] = None,
-    name: Annotated[str | None, typer.Argument(metavar="[NAMESPACE/]NAME", help="The resource.")] = None,
+    kind: Annotated[str | None, typer.Argument(metavar="KIND", help="Kind of the resource, or its short name.")] = None,
+    name: Annotated[str | None, typer.Argument(metavar="[NAMESPACE/]NAME", help="Name of the resource.")] = None,
     file: Annotated[
-        Path | None, typer.Option("--filename", "-f", help="Manifests in place of a resource; - reads standard input.")
+        Path | None,
+        typer.Option(
+            "--filename", "-f", help="Explain the manifests in this file or directory. Use - for standard input."
+        ),
     ] = None,
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
@@ -133,7 +139,7 @@ def explain(
     elif file is None and kind is not None and name is not None:
         requests = [_request_from_arguments(kind, name)]
     else:
-        raise console.fail("name a KIND and a [NAMESPACE/]NAME, or a file of manifests with --filename", EXIT_USAGE)
+        raise console.fail("specify either KIND and [NAMESPACE/]NAME, or --filename", EXIT_USAGE)
 
     async def fetch(kube: KubeClient) -> list[Explanation]:
         store = ClaimStore(kube, resolve_holder)
@@ -143,22 +149,24 @@ def explain(
     if output is OutputFormat.JSON:
         console.print_json([each.to_json() for each in explanations])
     else:
-        rows = [(str(each.request), line.verdict, line.why) for each in explanations for line in each.findings]
-        console.print_table(("RESOURCE", "VERDICT", "WHY"), rows)
+        rows = [(str(each.request), line.verdict, line.message) for each in explanations for line in each.findings]
+        console.print_table(("RESOURCE", "VERDICT", "MESSAGE"), rows)
     raise typer.Exit(0 if all(each.accepted for each in explanations) else EXIT_FAILURE)
 
 
 @app.command()
 def release(
-    which: ClaimArgument,
+    claim: ClaimArgument,
     account: AccountOption = None,
     namespace_class: ClassOption = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Don't ask for the object's name.")] = False,
-    force: Annotated[bool, typer.Option("--force", help="Even though its holder lives, or may.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Release the claim even if it is live or its liveness is unknown.")
+    ] = False,
     context: ContextOption = None,
 ) -> None:
     """Release a claim whose holder no longer exists. The object is not changed, and its next owner must adopt it."""
-    entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
+    entry = _load_entry(_parse_claim_argument(claim, account, namespace_class), context)
     if entry.liveness is not Liveness.FREE and not force:
         raise console.fail(_format_release_denial(entry))
     console.print_fields(_claim_details(entry))
@@ -166,7 +174,7 @@ def release(
         console.warning(each)
     fqn = console.escape_unprintable(entry.claim.spec.identity.fqn)
     if not yes and typer.prompt(f"Type {fqn} to release it") != fqn:
-        raise console.fail("that is another name: nothing is released")
+        raise console.fail("the name does not match; the claim was not released")
 
     async def delete_claim(kube: KubeClient) -> None:
         # The delete is conditional on the version we read, so a claim that was taken over or updated survives.
@@ -175,7 +183,7 @@ def release(
     try:
         run_in_cluster(delete_claim, context, reraise=Conflict)
     except Conflict as error:
-        raise console.fail("the claim was taken or changed meanwhile: nothing is released, look at it again") from error
+        raise console.fail("the claim was modified concurrently and was not released; check it and retry") from error
     console.out.print(f"released {fqn}", markup=False)
 
 
@@ -202,12 +210,12 @@ async def _find_one_claim(store: ClaimStore, query: str | ObjectQuery) -> Claim:
     else:
         claims = await search_claims(store, lambda spec: query.matches(spec.identity))
     if not claims:
-        raise console.fail("there is no such claim: freehold claims list shows those there are")
+        raise console.fail("claim not found; run `freehold claims list` to see all claims")
     if len(claims) > 1:
         identities = (claim.spec.identity for claim in claims)
         listed = ", ".join(f"{each.namespace_class} {each.fqn} in {each.account.name}" for each in identities)
-        remedy = "say which by --account, --class or argument types"
-        raise console.fail(f"several claims are of that name, {remedy}: {listed}", EXIT_USAGE)
+        remedy = "select one with --account, --class or argument types"
+        raise console.fail(f"{len(claims)} claims match: {listed}; {remedy}", EXIT_USAGE)
     return claims[0]
 
 
@@ -217,7 +225,7 @@ def _requests_from_file(file: Path) -> list[ExplainRequest]:
     except ManifestError as error:
         raise console.fail(str(error), EXIT_USAGE) from error
     if not manifests:
-        raise console.fail(f"{file}: no manifest is of a kind that has an object ({', '.join(KINDS)})", EXIT_USAGE)
+        raise console.fail(f"{file}: no manifests of a supported kind ({', '.join(KINDS)})", EXIT_USAGE)
     return [
         ExplainRequest(
             DECLARED_KINDS[each["kind"]],
@@ -254,8 +262,8 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     if proof:
         details.append(("created on", str(proof.created_on)))
     if attempt:
-        unknown = f", outcome unknown since {attempt.pending_since}" if attempt.pending_since else ""
-        details.append(("attempts", f"{attempt.attempt}, the last one {attempt.outcome}{unknown}"))
+        unknown = f", pending since {attempt.pending_since}" if attempt.pending_since else ""
+        details.append(("attempts", f"{attempt.attempt}, last outcome: {attempt.outcome}{unknown}"))
     if spec.intent:
         details.append(("intent", f"{spec.intent.statement} of the object created on {spec.intent.created_on}"))
     return details
@@ -266,13 +274,13 @@ def _format_release_denial(entry: ClaimEntry) -> str:
     holder = entry.claim.spec.holder
     if entry.liveness is Liveness.LIVE:
         return (
-            f"the claim is live: delete {holder}, whose deletionPolicy says what becomes of the object, or say "
-            f"--force. Where that resource is gone already, try again {GRACE_PERIOD.seconds} s after the claim was taken: "
-            "until then it may be on its way"
+            f"the claim is live: delete {holder} (its deletionPolicy decides whether the object is dropped) or use "
+            f"--force. If that resource does not exist, retry when the claim is {GRACE_PERIOD.seconds} seconds old; "
+            "until then, its creation may be in progress."
         )
     return (
-        f"it isn't known whether {holder} still stands for the object: see to it that you may read that resource, its "
-        "ProviderConfig and its parents, or say --force"
+        f"cannot determine whether {holder} still manages the object; check that you can read that resource, its "
+        "ProviderConfig and its parents, or use --force"
     )
 
 
@@ -280,8 +288,8 @@ def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
     """Yield warnings about the consequences of releasing a claim."""
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
-        yield f"{spec.holder} loses the object, and has to adopt it to have it back"
+        yield f"{spec.holder} will lose ownership and must adopt the object to manage it again"
     if spec.ownership:
-        yield "the proof of ownership goes: the object stays in Snowflake, and whoever applies it next has to adopt it"
+        yield "the proof of ownership will be deleted; the object is not dropped, and its next owner must adopt it"
     if spec.in_flight:
-        yield "a statement about the object is under way, or its outcome isn't known: look at the object yourself"
+        yield "a statement on the object is in progress or has an unknown outcome; check the object manually"

@@ -18,19 +18,15 @@ from freehold.kube.objects import Object
 
 T = TypeVar("T")
 
-ContextOption = Annotated[str | None, typer.Option(help="Context of the kubeconfig; by default its current one.")]
+ContextOption = Annotated[
+    str | None, typer.Option(help="Name of the kubeconfig context. Defaults to the current context.")
+]
 
 _REMEDIES: tuple[tuple[type[ApiError], str], ...] = (
-    (
-        Forbidden,
-        "ask who runs the cluster for that right; the ClusterRole freehold-claims-view lets claims be read",
-    ),
+    (Forbidden, "ask your cluster administrator for access (the ClusterRole freehold-claims-view can read claims)"),
     (Unauthorized, "log in to the cluster again"),
-    (
-        NotServed,
-        "Freehold isn't installed here: install it, or name another --context",
-    ),
-    (ApiError, "see whether kubectl reaches it, and name another --context or $KUBECONFIG if it is the wrong one"),
+    (NotServed, "install Freehold in this cluster or use another --context"),
+    (ApiError, "check that kubectl can reach the cluster, and that --context and $KUBECONFIG are correct"),
 )
 
 
@@ -61,13 +57,15 @@ def run_in_cluster(
     except reraise:
         raise
     except ConfigException as error:
-        raise console.fail(f"{error}: set $KUBECONFIG, or name a --context that it has", exit_code) from error
+        raise console.fail(
+            f"{str(error).removesuffix('.')}; set $KUBECONFIG or use an existing --context", exit_code
+        ) from error
     except ApiError as error:
         remedy = next(remedy for error_type, remedy in _REMEDIES if isinstance(error, error_type))
-        raise console.fail(f"{error}: {remedy}", exit_code) from error
+        raise console.fail(f"{error}; {remedy}", exit_code) from error
     except ValidationError as error:
         raise console.fail(
-            "this release can't read the claims of a newer one: use that of the cluster", exit_code
+            "cannot read claims written by a newer Freehold; use the CLI version that matches the cluster", exit_code
         ) from error
 
 

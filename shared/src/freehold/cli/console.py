@@ -26,7 +26,7 @@ _STYLES = {
     **dict.fromkeys(("live", "ok"), "green"),
     **dict.fromkeys(("free", "unknown"), "yellow"),
     **dict.fromkeys(("created", "adopted"), "cyan"),
-    "refused": "red",
+    "denied": "red",
 }
 
 
@@ -37,7 +37,7 @@ class OutputFormat(StrEnum):
     JSON = "json"
 
 
-OutputOption = Annotated[OutputFormat, typer.Option("--output", "-o", help="For people, or for programs.")]
+OutputOption = Annotated[OutputFormat, typer.Option("--output", "-o", help="Output format.")]
 
 
 def print_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

@@ -30,7 +30,7 @@ class CheckResult(StrEnum):
     """Result of a single admission check."""
 
     OK = "ok"
-    REFUSED = "refused"
+    DENIED = "denied"
     UNKNOWN = "unknown"
     NOTE = "note"
 
@@ -40,7 +40,7 @@ _RESULTS = {
     Severity.WARNING: CheckResult.NOTE,
     Severity.TOLERATED: CheckResult.NOTE,
     Severity.UNDECIDED: CheckResult.UNKNOWN,
-    Severity.DENIED: CheckResult.REFUSED,
+    Severity.DENIED: CheckResult.DENIED,
 }
 
 
@@ -53,7 +53,7 @@ class AdmissionFinding:
     """
 
     verdict: CheckResult
-    why: str
+    message: str
     stalls: bool = False
 
 
@@ -96,7 +96,7 @@ class Explanation:
             "namespace": request.namespace,
             "name": request.name,
             "accepted": self.accepted,
-            "findings": [{"verdict": each.verdict, "why": each.why} for each in self.findings],
+            "findings": [{"verdict": each.verdict, "message": each.message} for each in self.findings],
         }
 
 
@@ -111,8 +111,8 @@ async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explan
         metadata = {"name": request.name, "namespace": request.namespace, "annotations": request.annotations}
         resource = apply_manifest({"kind": request.kind.name, "metadata": metadata, "spec": request.spec}, stored)
     if resource is None:
-        message = "there is no such resource: name another one, or a file of manifests"
-        return Explanation(request, (AdmissionFinding(CheckResult.REFUSED, message),))
+        message = "resource not found; check the name, or pass its manifest with --filename"
+        return Explanation(request, (AdmissionFinding(CheckResult.DENIED, message),))
     return Explanation(request, await explain_change(store, request.kind, resource, stored))
 
 
@@ -128,7 +128,7 @@ async def explain_change(
         subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, _POLICY)
         return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))
     except ValueError as error:
-        return tuple(AdmissionFinding(CheckResult.REFUSED, each) for each in error_messages(error))
+        return tuple(AdmissionFinding(CheckResult.DENIED, each) for each in error_messages(error))
 
 
 async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None) -> AsyncIterator[AdmissionFinding]:
@@ -169,12 +169,12 @@ async def _stale_claims(store: ClaimStore, subject: SnowflakeSubject) -> AsyncIt
     current = ", ".join(f"{each.fqn} in {each.account}" for each in identities)
     for owned in (each.spec.identity for each in stale.pinned):
         message = (
-            f"the resource owns {owned.fqn} in {owned.account.key}, but stands for {current} now: change the reference "
-            "or provider back, or delete the resource and apply it again"
+            f"the resource owns {owned.fqn} in {owned.account.key}, but now resolves to {current}; revert the "
+            "reference or provider, or delete and recreate the resource"
         )
         yield Finding(Severity.DENIED, (message,))
     for each in stale.bound:
-        yield Finding(Severity.WARNING, (f"{each.spec.identity.fqn} isn't asked for any more, and is taken away",))
+        yield Finding(Severity.WARNING, (f"{each.spec.identity.fqn} is no longer in the spec and will be removed",))
 
 
 def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[AdmissionFinding]:
@@ -184,11 +184,11 @@ def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[Admi
         messages = (_format_claim(finding, finding.claim, requester, now),)
         result = CheckResult.OK if isinstance(finding.claim, TransferPending) else result
     elif finding.cause == "PrivilegedRoleNotAllowed":
-        messages, stalls = (f"unless the installation is told to allow it: {finding.message}",), False
+        messages, stalls = (f"denied unless the installation allows the role: {finding.message}",), False
         result = CheckResult.UNKNOWN if finding.blocks else result
     for each in messages:
-        why = f"the update is admitted, but the resource is not reconciled: {each}" if stalls else each
-        yield AdmissionFinding(result, why, stalls)
+        message = f"the update is admitted, but the resource will not be reconciled: {each}" if stalls else each
+        yield AdmissionFinding(result, message, stalls)
 
 
 def _format_claim(
@@ -201,19 +201,19 @@ def _format_claim(
     description = f"{identity.fqn} in account {identity.account.name}"
     match outcome:
         case Acquired(mode=AcquireMode.CREATED):
-            return f"nobody has claimed {description}"
+            return f"{description} is not claimed"
         case Acquired(mode=AcquireMode.KEPT):
             return f"the resource owns {description}"
         case Acquired() if holder.is_same(requester):
-            return f"{description} is its own, as it was before the resource went"
+            return f"{description} is still claimed by a deleted resource of the same name and will be reclaimed"
         case Acquired():
-            return f"{description} is free to be taken: {holder} doesn't stand for it any more"
+            return f"{description} can be claimed because {holder} no longer manages it"
         case TransferPending():
-            return f"{description} goes over to it when {holder} is deleted"
+            return f"{description} will be transferred to this resource when {holder} is deleted"
         case HolderUnknown():
-            return f"{description} is claimed by {holder}, and {outcome.reason}: see to it that you may read that too"
+            return f"{description} is claimed by {holder}: {outcome.reason}; check that you can read that resource"
     since = outcome.claim.held_since
     if since is not None and now - since >= GRACE_PERIOD:
         return finding.message
-    hint = f"its owner has it for less than {GRACE_PERIOD.seconds} s, and whether it stays with that shows then"
-    return f"{finding.message}; {hint}"
+    hint = f"The claim is less than {GRACE_PERIOD.seconds} seconds old, so its holder was not verified. Retry later."
+    return f"{finding.message.removesuffix('.')}. {hint}"

@@ -21,6 +21,7 @@ import yaml
 from freehold.admission.checks import spec_errors
 from freehold.base.identifiers import MAX_LENGTH, qualified, unquote
 from freehold.base.identity import digest
+from freehold.base.text import pluralize
 from freehold.catalog.crd import structural_schema
 from freehold.cli import console, manifests
 from freehold.snowflake.kinds.registry import KINDS
@@ -217,28 +218,37 @@ def _convert_string(key: str, value: str, field: Mapping[str, Any]) -> str | boo
 
 
 def import_terraform(
-    state: Annotated[typer.FileText, typer.Argument(help="Output of `terraform show -json`; - for standard input.")],
+    state: Annotated[
+        typer.FileText, typer.Argument(help="Output of `terraform show -json`. Use - for standard input.")
+    ],
     *,
     namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")] = None,
     addresses: Annotated[
-        bool, typer.Option("--addresses", help="Print the converted resources' addresses, for `terraform state rm`.")
+        bool,
+        typer.Option(
+            "--addresses", help="Print only the addresses of the converted resources, for `terraform state rm`."
+        ),
     ] = False,
 ) -> None:
-    """Convert a Terraform or OpenTofu state to manifests that adopt its objects. Exits with 1 if any are skipped."""
+    """Convert a Terraform or OpenTofu state to manifests.
+
+    The manifests adopt the existing objects. Exits with 1 if any resource is skipped.
+    """
     state_instances, skipped = _read_state(state), 0
     for instance, name in zip(state_instances, resource_names(state_instances), strict=True):
         try:
             manifest = _build_manifest(instance, {"name": name} | ({"namespace": namespace} if namespace else {}))
         except ValueError as error:
-            console.error(f"{instance.address} is skipped: {'; '.join(manifests.error_messages(error))}")
+            console.error(f"skipped {instance.address}: {'; '.join(manifests.error_messages(error))}")
             skipped += 1
             continue
         text = yaml.safe_dump(manifest, sort_keys=False, allow_unicode=True, width=120)
         document = f"---\n# {console.escape_unprintable(instance.address)}\n{text}"
         typer.echo(f"{instance.address}\n" if addresses else document, nl=False)
     if skipped:
+        total = pluralize(len(state_instances), "resource")
         raise console.fail(
-            f"skipped {skipped} of {len(state_instances)}: write their manifests, or keep them in Terraform"
+            f"skipped {skipped} of {total}; write the missing manifests or keep those objects in Terraform"
         )
 
 
@@ -247,7 +257,7 @@ def _read_state(state: TextIO) -> list[TerraformInstance]:
         return list(iter_instances(json.load(state)["values"]["root_module"]))
     except (ValueError, KeyError, TypeError, AttributeError) as error:
         raise console.fail(
-            "no resources found: pass the output of `terraform show -json`", console.EXIT_USAGE
+            "no resources found; pass the output of `terraform show -json`", console.EXIT_USAGE
         ) from error
 
 
@@ -256,5 +266,5 @@ def _build_manifest(instance: TerraformInstance, metadata: dict[str, str]) -> di
     if errors := spec_errors(kind, kind.spec.model_validate(spec)):
         raise manifests.InvalidManifest(errors)
     if omitted:
-        console.warning(f"{instance.address}: left unmanaged: {', '.join(omitted)}")
+        console.warning(f"{instance.address}: attributes left unmanaged: {', '.join(omitted)}")
     return {"apiVersion": kind.resource.path.api_version, "kind": kind.name, "metadata": metadata, "spec": spec}

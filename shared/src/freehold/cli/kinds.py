@@ -9,7 +9,7 @@ from freehold.snowflake.model.kind import Kind
 
 
 def kinds() -> None:
-    """List the Snowflake kinds with their short names, object types, scopes and controllers."""
+    """List the Snowflake kinds and their short names."""
     rows = [
         (
             kind.name,
@@ -21,7 +21,7 @@ def kinds() -> None:
         )
         for kind in KINDS.values()
     ]
-    console.print_table(("KIND", "SHORT", "OBJECT", "INSIDE", "CONTROLLER", "HOLDS DATA"), rows)
+    console.print_table(("KIND", "SHORTNAMES", "OBJECT", "SCOPE", "CONTROLLER", "HOLDS DATA"), rows)
 
 
 def is_named(resource: Resource, query: str) -> bool:
@@ -38,5 +38,5 @@ def parse_kind(name: str) -> Kind:
     """Return the kind that a command-line argument names, or exit with a usage error."""
     kind = find_kind(name)
     if kind is None:
-        raise console.fail(f"there is no kind {name!r}: it is one of {', '.join(KINDS)}", console.EXIT_USAGE)
+        raise console.fail(f"unknown kind {name!r}; use one of {', '.join(KINDS)}", console.EXIT_USAGE)
     return kind

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import gc
+from importlib.metadata import version
+from typing import Annotated
 
 import typer
 
@@ -10,9 +12,8 @@ from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
 from freehold.cli.doctor.command import doctor
 from freehold.cli.plan.command import PlanCommand, plan
 
-app = typer.Typer(
-    help="Freehold: Snowflake and PostgreSQL as Kubernetes resources, each object with one owner.", no_args_is_help=True
-)
+# The rich help format shows a type, <bool>, after every flag.
+app = typer.Typer(no_args_is_help=True, rich_markup_mode=None)
 app.command()(doctor)
 app.command()(import_terraform.import_terraform)
 app.command()(kinds.kinds)
@@ -20,6 +21,21 @@ app.command(cls=PlanCommand)(plan)
 app.command()(role_script.role_script)
 app.command()(whoowns.whoowns)
 app.add_typer(claims.app)
+
+
+def _print_version(requested: bool) -> None:
+    if requested:
+        typer.echo(f"freehold {version('freehold')}")
+        raise typer.Exit
+
+
+@app.callback()
+def _global_options(
+    _version: Annotated[
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
+    ] = False,
+) -> None:
+    """Freehold manages Snowflake and PostgreSQL objects as Kubernetes resources."""
 
 
 def main() -> None:

@@ -52,12 +52,12 @@ def _read_manifests(file: Path, groups: Mapping[str, str]) -> Iterator[dict[str,
         if document is None:
             continue
         if not isinstance(document, dict):
-            raise ManifestError(f"{file}: not a manifest but a {type(document).__name__}")
+            raise ManifestError(f"{file}: expected a manifest, got {type(document).__name__}")
         for each in document.get("items", [document]):
             group = groups.get(each.get("kind"))
             if group and str(each.get("apiVersion", f"{group}/")).startswith(f"{group}/"):
                 if not isinstance(each.get("metadata"), dict) or "name" not in each["metadata"]:
-                    raise ManifestError(f"{file}: a {each['kind']} has no metadata.name")
+                    raise ManifestError(f"{file}: {each['kind']}: metadata.name is required")
                 yield each
 
 

@@ -14,20 +14,26 @@ from freehold.snowflake.planner import role_script as script
 
 
 def role_script(
-    role: Annotated[str, typer.Option(help="The role's stored name.")] = "FREEHOLD",
-    user: Annotated[str | None, typer.Option(help="Stored name of the user that Freehold logs in as.")] = None,
+    role: Annotated[str, typer.Option(help="Name of the role. Case-sensitive.")] = "FREEHOLD",
+    user: Annotated[str | None, typer.Option(help="User that Freehold logs in as. Case-sensitive.")] = None,
     absence: Annotated[
         script.AbsenceProof,
-        typer.Option(help="How the role proves that an object is gone; the script says what each costs."),
+        typer.Option(
+            help="Privilege used to verify that an object does not exist. The script explains the trade-offs."
+        ),
     ] = script.AbsenceProof.RESOLVE_ALL,
-    kind: Annotated[list[str] | None, typer.Option(help="A kind that it is to work on; by default all.")] = None,
+    kind: Annotated[
+        list[str] | None, typer.Option(metavar="KIND", help="Kind to manage. Defaults to all. Can be repeated.")
+    ] = None,
     database: Annotated[
-        list[str] | None, typer.Option(help="A database of another role that it is to create schemas in.")
+        list[str] | None,
+        typer.Option(metavar="DATABASE", help="Another role's database to create schemas in. Can be repeated."),
     ] = None,
     schema: Annotated[
-        list[str] | None, typer.Option(help="A schema of another role, as DATABASE.SCHEMA, that it is to create in.")
+        list[str] | None,
+        typer.Option(metavar="DATABASE.SCHEMA", help="Another role's schema to create objects in. Can be repeated."),
     ] = None,
-    warehouse: Annotated[str | None, typer.Option(help="The warehouse of the ProviderConfig.")] = None,
+    warehouse: Annotated[str | None, typer.Option(help="Warehouse that the ProviderConfig uses.")] = None,
 ) -> None:
     """Print SQL that creates a least-privilege role for Freehold."""
     try:

@@ -31,7 +31,7 @@ def whoowns(
         str,
         typer.Argument(
             metavar="OBJECT",
-            help="'DB.SCHEMA.TABLE'; bare parts mean upper case, as in SQL. A function: 'DB.S.F(INT)'.",
+            help="Object name, such as DB.SCHEMA.TABLE or 'DB.S.F(INT)'. Unquoted parts are uppercased, as in SQL.",
         ),
     ],
     account: AccountOption = None,
@@ -53,11 +53,10 @@ def whoowns(
     if not entries:
         raise console.fail(_format_no_owner(query, candidates))
     if len(entries) > 1:
-        console.warning(f"{len(entries)} objects have that name: narrow by --account, --class or argument types")
-    raise typer.Exit
+        console.warning(f"{len(entries)} objects match; narrow the search with --account, --class or argument types")
 
 
 def _format_no_owner(query: ObjectQuery, candidates: Sequence[ClaimEntry]) -> str:
     spellings = ", ".join(dict.fromkeys(each.claim.spec.identity.fqn for each in candidates))
-    hint = f"; but there is {spellings}: put in double quotes what isn't stored in upper case" if candidates else ""
-    return f"no resource of this cluster owns {query.name}{hint}"
+    hint = f"; did you mean {spellings}? Double-quote parts that are not uppercase." if candidates else ""
+    return f"no resource in this cluster owns {query.name}{hint}"

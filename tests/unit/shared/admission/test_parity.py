@@ -317,13 +317,13 @@ async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
     if case.policy == POLICY:
         explained = await explain_resource(site.store, ExplainRequest(kind, key.namespace, key.name, case.spec))
         verdicts = {each.verdict for each in explained.findings}
-        assert (CheckResult.REFUSED in verdicts, explained.accepted) == (
+        assert (CheckResult.DENIED in verdicts, explained.accepted) == (
             case.outcome is DENIED,
             case.outcome is ALLOWED,
         )
-        assert text in "; ".join(each.why for each in explained.findings)
+        assert text in "; ".join(each.message for each in explained.findings)
         if (entries := await site.plan(new)) is not None:
-            assert any(each.action is PlanAction.REFUSE for each in entries) is (case.outcome is not ALLOWED)
+            assert any(each.action is PlanAction.DENY for each in entries) is (case.outcome is not ALLOWED)
             assert text in "; ".join(part for each in entries for part in (each.reason, *each.notes))
             assert not (case.reason and any(each.action.is_change for each in entries))
 
@@ -347,7 +347,7 @@ async def test_unchanged_manifest_gets_the_verdict_of_the_reconciler() -> None:
         explained = await explain_resource(site.store, ExplainRequest(KINDS["Database"], "n", "x", spec))
         return explained.findings[-1].verdict
 
-    assert [await verdict(None), await verdict(DATABASE)] == [CheckResult.REFUSED] * 2
+    assert [await verdict(None), await verdict(DATABASE)] == [CheckResult.DENIED] * 2
     assert await verdict({**DATABASE, "paused": True}) is CheckResult.NOTE
 
 

@@ -130,9 +130,9 @@ def test_release_is_aborted_on_wrong_confirmation(populated: CliCluster, stdin: 
 
 
 def test_releasing_live_claim_requires_force(populated: CliCluster) -> None:
-    refused = populated.run("claims", "release", SALES.hash, "--yes")
-    assert refused.exit_code == 1
-    assert "the claim is live: delete Database a/sales" in refused.stderr
+    denied = populated.run("claims", "release", SALES.hash, "--yes")
+    assert denied.exit_code == 1
+    assert "the claim is live: delete Database a/sales" in denied.stderr
     assert SALES.hash in populated.claims
     forced = populated.run("claims", "release", SALES.hash, "--yes", "--force")
     assert forced.exit_code == 0

@@ -1,7 +1,8 @@
-"""Tests for table output and kubeconfig errors."""
+"""Tests for table output, help and kubeconfig errors."""
 
 from __future__ import annotations
 
+from importlib.metadata import version
 from pathlib import Path
 
 import pytest
@@ -31,7 +32,7 @@ def terminal(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("terminal")
 def test_terminal_output_wraps_long_names_and_uses_color(capsys: pytest.CaptureFixture[str]) -> None:
-    console.print_table(("FQN", "EVIDENCE"), [(LONG.fqn, "created")])
+    console.print_table(("FQN", "ORIGIN"), [(LONG.fqn, "created")])
     output = capsys.readouterr().out
     assert "\x1b[36mcreated" in output
     assert output.count("Z") == len(LONG.parts[0])
@@ -60,3 +61,16 @@ def test_unknown_context_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert result.exit_code == 2
     assert "elsewhere" in result.stderr
     assert len(result.stderr.splitlines()) == 1
+
+
+def test_version_is_printed() -> None:
+    result = RUNNER.invoke(app, ["--version"])
+    assert (result.exit_code, result.stdout) == (0, f"freehold {version('freehold')}\n")
+
+
+@pytest.mark.parametrize("command", ["", "plan", "role-script", "claims list", "claims release"])
+def test_help_shows_no_python_types(command: str) -> None:
+    result = RUNNER.invoke(app, [*command.split(), "--help"])
+    assert result.exit_code == 0
+    assert "<bool>" not in result.stdout
+    assert "<list" not in result.stdout

@@ -32,9 +32,9 @@ SALES = Identity(ACCOUNT, "DATABASE", Name(("SALES",)))
 
 
 def findings(cluster: CliCluster, *arguments: str) -> list[tuple[str, str]]:
-    """Return (verdict, why) for every finding about one resource, except notes."""
+    """Return (verdict, message) for every finding about one resource, except notes."""
     (explained,) = cluster.json("claims", "explain", *arguments)
-    return [(each["verdict"], each["why"]) for each in explained["findings"] if each["verdict"] != "note"]
+    return [(each["verdict"], each["message"]) for each in explained["findings"] if each["verdict"] != "note"]
 
 
 def manifest(tmp_path: Path, kind: str = "Database", annotations: Mapping[str, str] | None = None, **spec: Any) -> str:
@@ -62,7 +62,7 @@ def test_conflict_names_the_owner(claimed: CliCluster) -> None:
     assert result.exit_code == 1
     allowed, owned = result.stdout.splitlines()[1:]
     assert allowed.split(maxsplit=3) == ["Database", "b/second", "ok", "ProviderConfig b/default allows it"]
-    assert owned.split()[2] == "refused"
+    assert owned.split()[2] == "denied"
     assert '"SALES" in account ACME.PROD is owned by Database a/sales' in owned
 
 
@@ -100,7 +100,7 @@ def test_changed_identity_names_old_and_new_object(claimed: CliCluster) -> None:
     claimed.record_ownership(SALES)
     claimed.add_database("a", "sales", "RENAMED")
     finding = findings(claimed, "Database", "a/sales")[-1]
-    assert finding[0] == "refused"
+    assert finding[0] == "denied"
     assert f'owns "SALES" in {ACCOUNT}, but stands for "RENAMED" in {ACCOUNT} now' in finding[1]
 
 
@@ -132,14 +132,14 @@ def test_usage_error_exits_2(cluster: CliCluster, arguments: tuple[str, ...], fi
     assert finding in result.stderr
 
 
-def test_immutable_field_change_is_refused_without_force_new(claimed: CliCluster, tmp_path: Path) -> None:
+def test_immutable_field_change_is_denied_without_force_new(claimed: CliCluster, tmp_path: Path) -> None:
     claimed.add_database("b", "mine", "NEW", transient=True)
-    verdict, why = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
-    assert verdict == "refused"
-    assert why.startswith("spec.transient cannot be changed from true to false")
-    spec_hash = why.split("freehold.dev/force-new: ")[1].split()[0]
+    verdict, message = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
+    assert verdict == "denied"
+    assert message.startswith("spec.transient cannot be changed from true to false")
+    spec_hash = message.split("freehold.dev/force-new: ")[1].split()[0]
     forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
-    assert "refused" not in dict(findings(claimed, forced))
+    assert "denied" not in dict(findings(claimed, forced))
 
 
 async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
@@ -147,7 +147,7 @@ async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
     result = await explain_resource(
         ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine", {"name": "NEW"})
     )
-    assert result.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
+    assert result.findings[0] == AdmissionFinding(CheckResult.DENIED, "spec.x: no schedule")
 
 
 def test_custom_kind_is_explained_from_a_file_and_by_short_name(cluster: CliCluster) -> None:
@@ -158,13 +158,13 @@ def test_custom_kind_is_explained_from_a_file_and_by_short_name(cluster: CliClus
     text = yaml.safe_dump({"kind": path.kind, "metadata": {"name": "c"}, "spec": spec})
     assert "spec.config.pgHBA[0]" in cluster.run("claims", "explain", "-f", "-", stdin=text).stdout
     cluster.kube.put(path, "c", spec=spec)
-    ((verdict, why),) = findings(cluster, "pgclass", "c")
-    assert (verdict, why.split(":")[0]) == ("refused", "spec.config.pgHBA[0]")
+    ((verdict, message),) = findings(cluster, "pgclass", "c")
+    assert (verdict, message.split(":")[0]) == ("denied", "spec.config.pgHBA[0]")
 
 
 def test_missing_resource_is_reported(cluster: CliCluster) -> None:
     assert findings(cluster, "Database", "none") == [
-        ("refused", "there is no such resource: name another one, or a file of manifests")
+        ("denied", "there is no such resource: name another one, or a file of manifests")
     ]
 
 

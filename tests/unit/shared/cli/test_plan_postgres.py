@@ -123,7 +123,7 @@ def test_a_merge_patch_is_shown_field_by_field(cluster: CliCluster, tmp_path: Pa
     entries, code = plan(cluster, tmp_path, changed)
     assert code == 2
     by_object = {each["object"]: each for each in entries}
-    assert [each["why"] for each in by_object["Cluster orders"]["fields"]] == [
+    assert [each["message"] for each in by_object["Cluster orders"]["fields"]] == [
         "spec.instances is 3, should be 1",
         'spec.storage.size is "50Gi", should be "60Gi"',
         'spec.postgresql.parameters.work_mem is not set, should be "64MB"',
@@ -139,18 +139,18 @@ def test_class_change_shows_effect_on_its_clusters(cluster: CliCluster, tmp_path
     assert [each["name"] for each in altered["fields"]] == ["spec.primaryUpdateMethod"]
 
 
-def test_foreign_cluster_is_refused_unless_adopted(cluster: CliCluster, tmp_path: Path) -> None:
+def test_foreign_cluster_is_denied_unless_adopted(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres())
     cluster.kube.put(CNPG_CLUSTERS, "orders", "a", spec={"instances": 1})
     entries, code = plan(cluster, tmp_path, postgres())
-    (refused,) = (each for each in entries if each["object"] == "Cluster orders")
-    assert (refused["action"], code) == ("refuse", 1)
-    assert "already exists and is not managed by this resource" in refused["why"]
+    (denied,) = (each for each in entries if each["object"] == "Cluster orders")
+    assert (denied["action"], code) == ("deny", 1)
+    assert "already exists and is not managed by this resource" in denied["message"]
     entries, _ = plan(cluster, tmp_path, postgres(adoptionPolicy="adopt"))
     assert actions(entries)["Cluster orders"] == "adopt"
 
 
-def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+def test_database_owned_by_another_resource_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", resource="first"))
     spec = PostgresDatabaseSpec.model_validate(databases("app")["spec"])
 
@@ -163,8 +163,8 @@ def test_database_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_
 
     asyncio.run(claim())
     ((entry,), code) = plan(cluster, tmp_path, databases("app"))
-    assert (entry["action"], code) == ("refuse", 1)
-    assert "on PostgresCluster a/orders is owned by PostgresDatabase a/first" in entry["why"]
+    assert (entry["action"], code) == ("deny", 1)
+    assert "on PostgresCluster a/orders is owned by PostgresDatabase a/first" in entry["message"]
 
 
 @pytest.mark.parametrize(
@@ -182,8 +182,8 @@ def test_admission_denials_are_reported(
 ) -> None:
     store(cluster, class_(), postgres())
     ((entry,), code) = plan(cluster, tmp_path, changed)
-    assert (entry["action"], code) == ("refuse", 1)
-    assert message in entry["why"]
+    assert (entry["action"], code) == ("deny", 1)
+    assert message in entry["message"]
 
 
 def test_removed_database_follows_deletion_policy(cluster: CliCluster, tmp_path: Path) -> None:

@@ -109,39 +109,37 @@ def test_changes_are_listed_by_field(cluster: CliCluster, account: MemorySnowfla
     assert entry["statements"] == ["ALTER WAREHOUSE \"W\" SET COMMENT = 'new'"]
 
 
-def test_foreign_object_is_refused_unless_adopted(
-    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
-) -> None:
+def test_foreign_object_is_denied_unless_adopted(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
     account.add_object("W", owner="SYSADMIN")
     (entry,), code = plan(cluster, tmp_path, manifest())
-    assert (entry["action"], code) == ("refuse", 1)
-    assert "already exists" in entry["why"]
+    assert (entry["action"], code) == ("deny", 1)
+    assert "already exists" in entry["message"]
     (entry,), code = plan(cluster, tmp_path, manifest(managementPolicies={"adoptionPolicy": "adopt"}))
     assert (entry["action"], code) == ("adopt", 2)
 
 
 @pytest.mark.usefixtures("account")
-def test_object_owned_by_another_resource_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+def test_object_owned_by_another_resource_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
     cluster.put("Warehouse", "b", "theirs", {"name": "W"})
     cluster.add_claim(IDENTITY, "b", "theirs", kind="Warehouse")
     (entry,), code = plan(cluster, tmp_path, manifest())
-    assert (entry["action"], code) == ("refuse", 1)
-    assert "Warehouse b/theirs" in entry["why"]
+    assert (entry["action"], code) == ("deny", 1)
+    assert "Warehouse b/theirs" in entry["message"]
 
 
 @pytest.mark.usefixtures("account")
-def test_second_manifest_for_same_object_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+def test_second_manifest_for_same_object_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
     first, second = plan(cluster, tmp_path, manifest(), manifest("x", name="W"))[0]
-    assert (first["action"], second["action"]) == ("create", "refuse")
-    assert "Warehouse a/w" in second["why"]
+    assert (first["action"], second["action"]) == ("create", "deny")
+    assert "Warehouse a/w" in second["message"]
 
 
 @pytest.mark.usefixtures("account")
-def test_invalid_value_in_secret_is_refused(cluster: CliCluster, tmp_path: Path) -> None:
+def test_invalid_value_in_secret_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
     cluster.kube.put(SECRETS, "keys", "a", data={"public": base64.b64encode(b"not a key").decode()})
     (entry,), code = plan(cluster, tmp_path, manifest("u", "User", rsaPublicKey={"name": "keys", "key": "public"}))
-    assert (entry["action"], code) == ("refuse", 1)
-    assert entry["why"].startswith("Secret keys, key public: ")
+    assert (entry["action"], code) == ("deny", 1)
+    assert entry["message"].startswith("Secret keys, key public: ")
 
 
 def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
@@ -180,8 +178,8 @@ def test_provider_must_be_applied_before_planning(cluster: CliCluster, tmp_path:
     config = {"authenticationType": "KeyPair", "account": "ACME-PROD"}
     provider = {"kind": "ProviderConfig", "metadata": {"name": "new", "namespace": "a"}, "spec": config}
     (entry,), code = plan(cluster, tmp_path, provider, manifest(providerRef={"name": "new"}))
-    assert (entry["action"], code) == ("refuse", 1)
-    assert entry["why"] == (
+    assert (entry["action"], code) == ("deny", 1)
+    assert entry["message"] == (
         "ProviderConfig a/new is only among the manifests: apply it, and plan again when it is Ready; --offline prints "
         "the SQL until then"
     )
@@ -191,7 +189,7 @@ def test_provider_must_be_applied_before_planning(cluster: CliCluster, tmp_path:
 def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tmp_path: Path) -> None:
     changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
     provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}
-    assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "refuse"
+    assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "deny"
     assert plan(cluster, tmp_path, provider, manifest(useRole="S"))[0][0]["action"] == "create"
 
 
@@ -213,7 +211,7 @@ def test_drops_beyond_the_cap_are_marked_as_waiting(
     assert "it waits: ProviderConfig a/default reached its limit of 1 drop" in entries[2]["notes"][0]
 
 
-def test_change_that_locks_freehold_out_is_refused(
+def test_change_that_locks_freehold_out_is_denied(
     cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
 ) -> None:
     create_owned(cluster, account, "User", "U")
@@ -221,9 +219,9 @@ def test_change_that_locks_freehold_out_is_refused(
     disabled = manifest("u", "User", disabled=True)
     assert plan(cluster, tmp_path, disabled)[0][0]["action"] == "alter"
     cluster.kube.objects["providerconfigs", "a", "default"]["status"]["user"] = "U"
-    assert "would lock itself out" in plan(cluster, tmp_path, disabled)[0][0]["why"]
+    assert "would lock itself out" in plan(cluster, tmp_path, disabled)[0][0]["message"]
     entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
-    assert "A ProviderConfig logs in as" in entries[1]["why"]
+    assert "A ProviderConfig logs in as" in entries[1]["message"]
 
 
 @pytest.mark.parametrize(("owner", "noted"), [("OTHER", True), ("R", False)])

@@ -1,1 +1,1 @@
-"""`freehold doctor`: checks of a live installation. Each tells what it finds and what to do; none writes."""
+"""`freehold doctor`: read-only health checks of a running installation."""

@@ -52,13 +52,13 @@ async def check_certificates(installation: Installation) -> Findings:
         return
     namespace, name = installation.namespace, _certificate_secret_name(installation)
     remedy = (
-        f"with cert-manager, see kubectl -n {namespace} describe certificates; self-managed, see "
-        f"{installation.logs_command(WEBHOOK)}; with your own, renew Secret {name} and certificates.caBundle"
+        f"cert-manager: run `kubectl -n {namespace} describe certificates`; self-managed: run "
+        f"`{installation.logs_command(WEBHOOK)}`; provided: renew Secret {name} and certificates.caBundle"
     )
     secret = await live_getter(installation.kube)(SECRETS, namespace, name)
     chain = _parse_certificates((secret.raw.get("data") or {}).get("tls.crt", "") if secret else "")
     if not chain:
-        yield Finding(FindingStatus.ERROR, f"Secret {namespace}/{name} holds no certificate", remedy)
+        yield Finding(FindingStatus.ERROR, f"Secret {namespace}/{name} contains no certificate", remedy)
         return
     for status, message in evaluate_certificate(
         chain, await _read_ca_bundle(installation) or (), installation.kube.server_time
@@ -78,30 +78,32 @@ def evaluate_certificate(
     """
     yield _check_validity("the serving certificate", chain[0], now)
     if trusted := [root for root in bundle if any(_is_issued_by(each, root) for each in chain)]:
-        yield _check_validity("its authority", max(trusted, key=lambda root: root.not_valid_after_utc), now)
+        yield _check_validity("the CA certificate", max(trusted, key=lambda root: root.not_valid_after_utc), now)
     elif bundle:
-        yield FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it"
+        yield FindingStatus.ERROR, "the serving certificate was not issued by a CA in the webhook's caBundle"
 
 
 async def check_webhook(installation: Installation) -> Findings:
     """Check that the webhook is registered, trusted and reachable from the API server."""
     name = f"{CONFIGURATIONS.kind} {installation.name}"
     if WEBHOOK not in installation.deployments:
-        message = "there is no webhook: a second owner is reported by a condition, not refused by kubectl apply"
+        message = "the webhook is disabled, so ownership conflicts are reported in conditions instead of being denied"
         yield Finding(FindingStatus.WARNING, message, "set webhook.enabled=true")
     elif (bundle := await _read_ca_bundle(installation)) is None:
         yield Finding(FindingStatus.ERROR, f"{name} is missing", REAPPLY_REMEDY)
     elif not bundle:
-        remedy = "check that cert-manager's cainjector runs; with your own certificate, set certificates.caBundle"
+        remedy = (
+            "check that cert-manager's cainjector is running; for a provided certificate, set certificates.caBundle"
+        )
         yield Finding(FindingStatus.ERROR, f"no CA is injected into {name}", remedy)
     elif await _webhook_responds(installation):
-        yield Finding(FindingStatus.OK, "the CA is injected, and the webhook answered a dry run")
+        yield Finding(FindingStatus.OK, "the CA is injected, and the webhook responded to a dry run")
     else:
         remedy = (
-            f"see {installation.logs_command(WEBHOOK)}, and check that no firewall or NetworkPolicy keeps the API server from "
-            "port 9443 of its pods"
+            f"run `{installation.logs_command(WEBHOOK)}`, and check that firewalls and NetworkPolicies allow the API "
+            "server to reach port 9443 of the webhook pods"
         )
-        yield Finding(FindingStatus.ERROR, "the API server gets no answer from the webhook", remedy)
+        yield Finding(FindingStatus.ERROR, "the API server cannot reach the webhook", remedy)
 
 
 async def check_policies(installation: Installation) -> Findings:
@@ -109,11 +111,11 @@ async def check_policies(installation: Installation) -> Findings:
     get = live_getter(installation.kube)
     names = [f"{installation.name}-{each}" for each in ("claims", "accounts", "leases")]
     if missing := [f"{path.kind} {name}" for name in names for path in _POLICY_TYPES if not await get(path, "", name)]:
-        risk = "ownership could be forged, or the controllers stopped"
-        yield Finding(FindingStatus.ERROR, f"missing, so that {risk}: {', '.join(missing)}", REAPPLY_REMEDY)
+        risk = "ownership can be forged or the controllers stopped"
+        yield Finding(FindingStatus.ERROR, f"missing {', '.join(missing)}; {risk}", REAPPLY_REMEDY)
     else:
         yield Finding(
-            FindingStatus.OK, "admission policies guard claims, verified accounts and the controllers' Leases"
+            FindingStatus.OK, "admission policies protect claims, verified accounts and the controllers' Leases"
         )
 
 

@@ -36,15 +36,15 @@ _STYLES = {
 
 def doctor(
     namespace: Annotated[
-        str | None, typer.Option("--namespace", "-n", help="Namespace of the release; by default it is looked for.")
+        str | None, typer.Option("--namespace", "-n", help="Namespace of the installation. Detected by default.")
     ] = None,
     provider: Annotated[
-        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Check the privileges of this ProviderConfig alone.")
+        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Check the privileges of only this ProviderConfig.")
     ] = None,
     output: console.OutputOption = console.OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
-    """Check a running installation and suggest a fix for each problem.
+    """Check a running installation and suggest fixes.
 
     Makes no changes. Exits with 1 if a check finds an error, and with 2 if no installation can be reached.
     """
@@ -78,12 +78,10 @@ def doctor(
 
 def _single_installation(candidates: Sequence[Installation]) -> Installation:
     if not candidates:
-        raise console.fail(
-            "no Deployment of Freehold was found: name another --namespace or --context", console.EXIT_USAGE
-        )
+        raise console.fail("no Freehold installation found; use another --namespace or --context", console.EXIT_USAGE)
     if len(candidates) > 1:
         namespaces = ", ".join(each.namespace for each in candidates)
-        raise console.fail(f"Freehold is installed in {namespaces}: choose one with --namespace", console.EXIT_USAGE)
+        raise console.fail(f"Freehold is installed in {namespaces}; choose one with --namespace", console.EXIT_USAGE)
     return candidates[0]
 
 
@@ -93,14 +91,14 @@ async def _run_check(name: str, check: Check, installation: Installation) -> Seq
         with console.err.status(f"checking {name}"):
             return [each async for each in check(installation)]
     except ApiError as error:
-        remedy = "run this as a cluster administrator" if isinstance(error, Forbidden) else "fix the errors, try again"
+        remedy = "run this as a cluster administrator" if isinstance(error, Forbidden) else "fix the errors and retry"
         return [Finding(FindingStatus.UNKNOWN, f"not checked: {error}", remedy)]
     except ValidationError as error:
         return [
             Finding(
                 FindingStatus.UNKNOWN,
                 f"not checked: {format_validation_error(error)}",
-                "use the installation's version",
+                "use the CLI version that matches the installation",
             )
         ]
 
@@ -111,7 +109,7 @@ async def _check_privileges_if_available(installation: Installation, provider: s
         from freehold.cli.doctor.privileges import check_privileges  # noqa: PLC0415
     except ImportError:
         yield Finding(
-            FindingStatus.UNKNOWN, "Snowflake's driver is missing", "install this command with the extra snowflake"
+            FindingStatus.UNKNOWN, "the Snowflake driver is not installed", "pip install 'freehold[snowflake]'"
         )
         return
     async for each in check_privileges(installation, provider):

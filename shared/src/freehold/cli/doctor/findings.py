@@ -1,3 +1,5 @@
+"""Results of the doctor checks."""
+
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Collection

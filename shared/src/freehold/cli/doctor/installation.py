@@ -28,7 +28,7 @@ DEPLOYMENTS = ResourceType("apps", "v1", "deployments", "Deployment")
 
 WEBHOOK = "webhook"
 VERSION_LABEL = "app.kubernetes.io/version"
-REAPPLY_REMEDY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
+REAPPLY_REMEDY = "reapply the chart with `helm upgrade` or a GitOps sync"
 
 _COMPONENT_LABEL = "app.kubernetes.io/component"
 
@@ -111,9 +111,9 @@ _LEASE_RULE = rbac.PolicyRule(LEASES.group, (LEASES.plural,), (*rbac.READ, "crea
 async def check_deployments(installation: Installation) -> Findings:
     """Check that all replicas are ready and that the CLI version matches. Warn if the emulator is installed."""
     if (cli_version := version("freehold")) != installation.version:
-        message = f"this command is of version {cli_version} and the installation of {installation.version}"
+        message = f"CLI version {cli_version} differs from installed version {installation.version}"
         yield Finding(
-            FindingStatus.WARNING, message, "use the installation's version: CRDs and RBAC are judged by this one"
+            FindingStatus.WARNING, message, "use the matching CLI version; the CRD and RBAC checks depend on it"
         )
     kubectl = f"kubectl -n {installation.namespace}"
     for component, deployment in installation.deployments.items():
@@ -125,14 +125,14 @@ async def check_deployments(installation: Installation) -> Findings:
         elif ready < desired:
             yield Finding(FindingStatus.WARNING if ready else FindingStatus.ERROR, message, pods)
         elif deployment.status.get("unavailableReplicas"):
-            yield Finding(FindingStatus.WARNING, f"{message}, and a rollout waits for a new pod", pods)
+            yield Finding(FindingStatus.WARNING, f"{message}; a rollout is waiting for a new pod", pods)
         else:
             yield Finding(FindingStatus.OK, message)
     for deployment in await installation.kube.list_all(
         DEPLOYMENTS, installation.namespace, label_selector=EMULATOR_LABEL
     ):
         message = f"{deployment.name} is a Snowflake emulator, which is not for production"
-        yield Finding(FindingStatus.WARNING, message, "install production releases without emulator.enabled")
+        yield Finding(FindingStatus.WARNING, message, "set emulator.enabled=false in production")
 
 
 async def check_crds(installation: Installation) -> Findings:
@@ -147,11 +147,12 @@ async def check_crds(installation: Installation) -> Findings:
             problems.setdefault(problem, []).append(path.kind)
     for problem, kinds in problems.items():
         remedy = (
-            f"{REAPPLY_REMEDY}; with crds.enabled=false, upgrade freehold-crds or kubectl apply --server-side -f crds/"
+            f"{REAPPLY_REMEDY}; with crds.enabled=false, upgrade freehold-crds or "
+            "run `kubectl apply --server-side -f crds/`"
         )
         yield Finding(FindingStatus.ERROR, f"{problem}: {summarize_names(kinds)}", remedy)
     if not problems:
-        yield Finding(FindingStatus.OK, f"all {len(paths)} are established and serve {CLAIM.path.version}")
+        yield Finding(FindingStatus.OK, f"all {len(paths)} CRDs are established and serve {CLAIM.path.version}")
 
 
 async def check_rbac(installation: Installation) -> Findings:
@@ -170,9 +171,9 @@ async def check_rbac(installation: Installation) -> Findings:
             *(missing_permission(subject, each) for each in _access_requests(installation, component))
         )
         if missing := set(filter(None, results)):
-            yield Finding(FindingStatus.ERROR, f"{name} may not {summarize_names(missing)}", REAPPLY_REMEDY)
+            yield Finding(FindingStatus.ERROR, f"{name} cannot {summarize_names(missing)}", REAPPLY_REMEDY)
         else:
-            yield Finding(FindingStatus.OK, f"{name} has all {len(results)} permissions that were checked")
+            yield Finding(FindingStatus.OK, f"{name} has all {len(results)} checked permissions")
 
 
 def _crd_problem(path: ResourceType, crd: Object | None, expected_version: str) -> str | None:
@@ -185,7 +186,7 @@ def _crd_problem(path: ResourceType, crd: Object | None, expected_version: str) 
     if not serves_version(crd, path.version):
         return f"not serving {path.version}"
     installed = crd.labels.get(VERSION_LABEL, expected_version)
-    return None if installed == expected_version else f"of version {installed}, not {expected_version}"
+    return None if installed == expected_version else f"version {installed}, expected {expected_version}"
 
 
 def _access_requests(installation: Installation, component: str) -> Iterator[Mapping[str, str]]:

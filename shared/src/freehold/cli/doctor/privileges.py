@@ -1,3 +1,5 @@
+"""Doctor check for the account privileges of Snowflake roles."""
+
 from __future__ import annotations
 
 import os
@@ -32,7 +34,7 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
     }
     if provider and provider not in configs:
         yield Finding(
-            FindingStatus.ERROR, f"there is no ProviderConfig {provider}", "give --provider as NAMESPACE/NAME"
+            FindingStatus.ERROR, f"ProviderConfig {provider} not found", "specify --provider as NAMESPACE/NAME"
         )
     # Send the user's own credentials only to the account they named, never to hosts chosen by tenants.
     policy = LoginPolicy(tuple(installation.flag_values("allowed-hosts")))
@@ -84,10 +86,10 @@ def evaluate_role(
             FindingStatus.WARNING, f"{prefix} lacks {summarize_names(missing_by_kind[kind])} for {kind}", str(remedy)
         )
     if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held):
-        message = f"{prefix} can't prove that an object is gone, so deletions may wait as NotVisible"
+        message = f"{prefix} cannot verify that an object does not exist, so deletions may be blocked with NotVisible"
         yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
     unused = missing_by_kind.keys() - used
-    suffix = f"; not for {summarize_names(unused)}, which it doesn't use" if unused else ""
+    suffix = f"; missing for unused kinds: {summarize_names(unused)}" if unused else ""
     covered = len(kinds) - len(missing_by_kind)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
 

@@ -1,8 +1,9 @@
-"""Doctor checks for ProviderConfigs, resources, claims and the account privileges of Snowflake roles."""
+"""Doctor checks for ProviderConfigs, resources and claims."""
 
 from __future__ import annotations
 
 from freehold.api.resource import Domain, ResourceType
+from freehold.base.text import pluralize
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
@@ -19,7 +20,7 @@ def not_ready_reason(resource: Object) -> tuple[str, str] | None:
     """Return the reason and message if a resource is not Ready at its current generation, or None."""
     ready = next((each for each in get_conditions(resource) if each.type == "Ready"), None)
     if ready is None or ready.observed_generation != resource.generation:
-        return "not reconciled", "no controller has reported on its present spec"
+        return "not reconciled", "no controller has observed the current generation"
     return None if ready.status == "True" else (ready.reason, ready.message)
 
 
@@ -29,7 +30,7 @@ async def check_providers(installation: Installation) -> Findings:
         return
     configs = await installation.list_resources(PROVIDER_CONFIG.path)
     if not configs:
-        yield Finding(FindingStatus.WARNING, "there is no ProviderConfig yet", "apply one, as docs/install.md shows")
+        yield Finding(FindingStatus.WARNING, "no ProviderConfig found", "create one; see docs/install.md")
     for config in configs:
         name, status = f"{config.namespace}/{config.name}", config.status
         if problem := not_ready_reason(config):
@@ -57,7 +58,7 @@ async def check_resources(installation: Installation) -> Findings:
             yield Finding(
                 FindingStatus.WARNING, f"{kind.name}, {reason}: {names}", _describe_command(path, affected[0])
             )
-    yield Finding(FindingStatus.OK, f"{ready:,} Ready")
+    yield Finding(FindingStatus.OK, f"{pluralize(ready, 'resource')} Ready")
 
 
 async def check_claims(installation: Installation) -> Findings:
@@ -69,18 +70,18 @@ async def check_claims(installation: Installation) -> Findings:
     problems = (
         (
             [each for each in entries if each.liveness is Liveness.FREE and each.claim.spec.may_own_object],
-            "owned by a resource that is gone",
-            "apply the resource again to keep the object, or give it up with freehold claims release",
+            "owned by a deleted resource",
+            "recreate the resource to keep managing the object, or run `freehold claims release`",
         ),
         (
             [each for each in entries if each.liveness is Liveness.UNKNOWN],
-            "the holder can't be checked",
+            "cannot check the holder",
             "freehold claims list --liveness unknown",
         ),
         (
             [each for each in entries if each.claim.spec.in_flight],
-            "a statement is under way or its outcome unknown",
-            "if this stays, describe the resource that freehold claims show names",
+            "a statement is in progress or has an unknown outcome",
+            "if this persists, find the holder with `freehold claims show` and run `kubectl describe` on it",
         ),
     )
     for affected, message, remedy in problems:
@@ -90,7 +91,8 @@ async def check_claims(installation: Installation) -> Findings:
                 f"{message}: {summarize_names([each.claim.spec.identity.fqn for each in affected])}",
                 remedy,
             )
-    yield Finding(FindingStatus.OK, f"{sum(each.liveness is Liveness.LIVE for each in entries):,} with a live holder")
+    live = sum(each.liveness is Liveness.LIVE for each in entries)
+    yield Finding(FindingStatus.OK, f"{pluralize(live, 'claim')} with a live holder")
 
 
 def _describe_command(path: ResourceType, resource: Object) -> str:

@@ -27,7 +27,7 @@ async def check_leases(installation: Installation) -> Findings:
         remedy = (
             ""
             if status is FindingStatus.OK
-            else f"unless replicas are just changing, see {installation.logs_command(domain.value)}"
+            else f"unless a rollout or scaling is in progress, run `{installation.logs_command(domain.value)}`"
         )
         yield Finding(status, f"{domain.value}: {message}", remedy)
 
@@ -36,20 +36,20 @@ def evaluate_shard_coverage(controller: str, leases: Sequence[Object], now: date
     """Report whether the shards of a controller are all owned, given the API server's time `now`."""
     alive = {lease_holder(each) for each in leases if is_replica_lease(each, controller) and _is_alive(each, now)}
     if not alive:
-        return FindingStatus.ERROR, "no replica renews a Lease, so nothing is reconciled"
+        return FindingStatus.ERROR, "no replica is renewing its Lease, so nothing is reconciled"
     try:
         assignment = next(
             (ShardAssignment.from_lease(each) for each in leases if each.name == controller), ShardAssignment()
         )
     except ValueError:
-        return FindingStatus.ERROR, f"the assignment in Lease {controller} can't be read"
+        return FindingStatus.ERROR, f"cannot read the shard assignment in Lease {controller}"
     shard_counts = sorted((len(assignment.held_by(each)) for each in alive), reverse=True)
     if unowned := SHARD_COUNT - sum(shard_counts):
-        return FindingStatus.WARNING, f"{unowned} of {SHARD_COUNT} shards have no live holder"
+        return FindingStatus.WARNING, f"{unowned} of {SHARD_COUNT} shards are not owned by a live replica"
     owners = (
         f"{len(shard_counts)} replicas ({' + '.join(map(str, shard_counts))})" if len(shard_counts) > 1 else "1 replica"
     )
-    return FindingStatus.OK, f"all {SHARD_COUNT} shards are held, by {owners}"
+    return FindingStatus.OK, f"all {SHARD_COUNT} shards are owned by {owners}"
 
 
 async def check_clocks(installation: Installation) -> Findings:
@@ -73,10 +73,10 @@ def evaluate_clock_skew(leases: Iterable[Object], now: datetime, local_now: date
         for name, offset in offsets.items()
         if abs(offset.total_seconds()) > _MAX_SKEW_SECONDS
     ]:
-        remedy = "synchronize them by NTP: log-ins by key pair and certificates depend on the time"
+        remedy = "synchronize the clocks with NTP; key pair logins and certificates require accurate time"
         return Finding(FindingStatus.WARNING, f"clocks differ from the API server's: {summarize_names(skewed)}", remedy)
     return Finding(
-        FindingStatus.OK, f"the controllers and this machine are within {_MAX_SKEW_SECONDS} s of the API server"
+        FindingStatus.OK, f"controller and local clocks are within {_MAX_SKEW_SECONDS} s of the API server's"
     )
 
 

@@ -1,1 +1,1 @@
-"""`freehold plan`: what manifests would change, in the account or without one."""
+"""`freehold plan`: preview the changes that applying manifests would make."""

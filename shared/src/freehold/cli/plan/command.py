@@ -87,7 +87,7 @@ def _create_statements(
     warnings = list(diff.spec_warnings(kind, spec))
     for name in _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests):
         if bulk_grant := bulk_grants.parse_bulk_grant(name):
-            warnings.append(f"{name} is granted on each object by itself; which these are, {bulk_grant.query} tells")
+            warnings.append(f"{name} is granted on each object separately; list the objects with {bulk_grant.query}")
             continue
         statements += plan_create(kind, kind.target_for(name), resolved_spec)
     return tuple(statements), tuple(warnings)
@@ -112,7 +112,7 @@ def _referenced_spec(
     manifest = manifests.get((reference.kind, reference.namespace, reference.name))
     if manifest is None:
         target = f"{reference.kind} {reference.namespace}/{reference.name}"
-        raise LookupError(f"spec.{reference.field} names {target}, which no file holds: give its file, too")
+        raise LookupError(f"spec.{reference.field}: {target} not found in the manifests; add its file with --filename")
     return KINDS[reference.kind].spec.model_validate(manifest["spec"])
 
 
@@ -150,29 +150,38 @@ class PlanCommand(TyperCommand):
 def plan(
     files: Annotated[
         list[Path],
-        typer.Option("--filename", "-f", help="Manifests, or folders of them; - reads standard input."),
+        typer.Option(
+            "--filename",
+            "-f",
+            metavar="<path>",
+            help="File or directory of manifests. Use - for standard input. Can be repeated.",
+        ),
     ],
-    output: Annotated[
-        PlanFormat, typer.Option("--output", "-o", help="For people, programs or a pull request.")
-    ] = PlanFormat.TEXT,
+    output: Annotated[PlanFormat, typer.Option("--output", "-o", help="Output format.")] = PlanFormat.TEXT,
     prune: Annotated[
-        bool, typer.Option("--prune", help="Also what would be dropped with resources that no manifest declares.")
+        bool,
+        typer.Option(
+            "--prune", help="Also plan the deletion of resources in the manifests' namespaces that have no manifest."
+        ),
     ] = False,
     selector: Annotated[
-        str | None, typer.Option("--selector", "-l", help="Labels of the resources that --prune is about.")
+        str | None, typer.Option("--selector", "-l", help="Label selector that limits --prune.")
     ] = None,
     offline: Annotated[
-        bool, typer.Option("--offline", help="Print the SQL that creates all objects, without cluster or account.")
+        bool,
+        typer.Option(
+            "--offline", help="Print the SQL that creates all objects, without connecting to a cluster or account."
+        ),
     ] = False,
     allowed_hosts: Annotated[
         str,
         typer.Option(
-            envvar="FREEHOLD_ALLOWED_HOSTS", help="Hosts that ProviderConfigs may point to, separated by commas."
+            envvar="FREEHOLD_ALLOWED_HOSTS", help="Comma-separated hosts that ProviderConfigs may connect to."
         ),
     ] = DEFAULT_ALLOWED_HOSTS,
     context: ContextOption = None,
 ) -> None:
-    """Show what applying manifests would create, alter, reset, adopt or drop, and what would be denied.
+    """Preview the changes that applying manifests would make.
 
     Only reads from the cluster and, for Snowflake kinds, from the account. A role that can see the objects is
     sufficient.
@@ -188,10 +197,10 @@ def plan(
     object_manifests = [each for each in snowflake_manifests if each["kind"] in KINDS]
     if not (object_manifests or postgres_manifests):
         known_kinds = ", ".join((*KINDS, *_POSTGRES_KINDS))
-        console.err.print(f"nothing to plan: no manifest is of a kind that has an object ({known_kinds})")
+        console.err.print(f"nothing to plan: no manifests of a supported kind ({known_kinds})")
     if offline:
         if postgres_manifests:
-            console.err.print(f"{', '.join(_POSTGRES_KINDS)} are left out: what comes of them hangs on what is there")
+            console.err.print(f"skipped {', '.join(_POSTGRES_KINDS)}: these kinds cannot be planned offline")
         raise typer.Exit(EXIT_FAILURE if print_offline_plan(object_manifests) else 0)
     snowflake_planner = (
         _snowflake_planner(snowflake_manifests, allowed_hosts, prune, selector) if snowflake_manifests else None
@@ -208,7 +217,7 @@ def plan(
         print_markdown(entries)
     else:
         print_text(entries)
-    if any(each.action is PlanAction.REFUSE for each in entries):
+    if any(each.action is PlanAction.DENY for each in entries):
         raise typer.Exit(EXIT_FAILURE)
     raise typer.Exit(EXIT_CHANGES if any(each.action.is_change for each in entries) else 0)
 
@@ -221,6 +230,8 @@ def _snowflake_planner(
         # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.plan import session  # noqa: PLC0415
     except ImportError as error:
-        raise console.fail("Snowflake's driver is missing: pip install 'freehold[snowflake]', or --offline") from error
+        raise console.fail(
+            "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
+        ) from error
     policy = LoginPolicy(tuple(allowed_hosts.split(",")))
     return partial(session.plan_snowflake, manifests=manifests, policy=policy, prune=prune, selector=selector)

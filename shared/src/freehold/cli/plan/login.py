@@ -98,8 +98,8 @@ class LoginResolver:
             secret = await self.get(SECRETS, namespace, name)
         except ApiError as error:
             raise ConfigurationError(
-                f"Secret {namespace}/{name} can't be read: {error.message}. Ask for that right, or log in yourself by "
-                f"{USER_VARIABLE} and one of {', '.join(_CREDENTIAL_VARIABLES)}"
+                f"cannot read Secret {namespace}/{name}: {error.message}. Request access, or log in as yourself by "
+                f"setting {USER_VARIABLE} and one of {', '.join(_CREDENTIAL_VARIABLES)}"
             ) from error
         values = secret.raw.get("data") or {} if secret else None
         return None if values is None else {key: base64.b64decode(value) for key, value in values.items()}
@@ -112,7 +112,7 @@ class LoginResolver:
         variable = next((each for each in _CREDENTIAL_VARIABLES if self.environment.get(each)), None)
         if variable is None:
             raise ConfigurationError(
-                f"{USER_VARIABLE} is set, but none of {', '.join(_CREDENTIAL_VARIABLES)}: set what {user} logs in with"
+                f"{USER_VARIABLE} is set, but {user} has no credential; set one of {', '.join(_CREDENTIAL_VARIABLES)}"
             )
         reference = SecretKeyReference(name="environment", key=variable)
         overrides = {

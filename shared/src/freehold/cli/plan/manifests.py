@@ -31,9 +31,11 @@ async def check_admission(
         The only entry of a resource that would be denied or not reconciled. None if its objects can be planned.
     """
     rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored)
-    notes += [each.why for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls]
-    denials = [each.why for each in rows if each.verdict is CheckResult.REFUSED]
-    if not (reasons := denials or [each.why for each in rows if each.stalls]):
+    notes += [
+        each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
+    ]
+    denials = [each.message for each in rows if each.verdict is CheckResult.DENIED]
+    if not (reasons := denials or [each.message for each in rows if each.stalls]):
         return None
-    action = PlanAction.REFUSE if denials else PlanAction.NONE
+    action = PlanAction.DENY if denials else PlanAction.NONE
     return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))

@@ -28,12 +28,12 @@ class PlanAction(StrEnum):
     RECREATE = "recreate"
     DROP = "drop"
     NONE = "none"
-    REFUSE = "refuse"
+    DENY = "deny"
 
     @property
     def is_change(self) -> bool:
         """True if the action sends a statement or takes over an object."""
-        return self not in (PlanAction.NONE, PlanAction.REFUSE)
+        return self not in (PlanAction.NONE, PlanAction.DENY)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,9 +56,7 @@ class ObjectFieldDiff:
 
     def __str__(self) -> str:
         actual = "not set" if self.actual is None else _format_value(self.actual)
-        return (
-            f"{self.name} is {actual}, {'to be removed' if self.reset else f'should be {_format_value(self.desired)}'}"
-        )
+        return f"{self.name} is {actual}, {'will be removed' if self.reset else f'should be {_format_value(self.desired)}'}"
 
 
 def _format_value(value: Any) -> str:
@@ -89,7 +87,7 @@ class PlanEntry:
     manifest: Mapping[str, Any] | None = None
 
     def to_json(self) -> dict[str, Any]:
-        """Return the explanation in the format of `--output json`."""
+        """Return the entry in the format of `--output json`."""
         return {
             "kind": self.resource.kind,
             "namespace": self.resource.namespace,
@@ -97,11 +95,11 @@ class PlanEntry:
             "object": self.object,
             "action": self.action.value,
             "fields": [
-                {"name": each.name, "action": "reset" if each.reset else "set", "why": str(each)}
+                {"name": each.name, "action": "reset" if each.reset else "set", "message": str(each)}
                 for each in self.differences
             ],
             "statements": list(self.statements),
-            "why": self.reason,
+            "message": self.reason,
             "notes": list(self.notes),
             **({"manifest": self.manifest} if self.manifest is not None else {}),
         }
@@ -114,7 +112,7 @@ _ACTION_SYMBOLS = {
     PlanAction.RECREATE: ("±", "red"),
     PlanAction.DROP: ("-", "red"),
     PlanAction.NONE: ("=", "dim"),
-    PlanAction.REFUSE: ("!", "red"),
+    PlanAction.DENY: ("!", "red"),
 }
 """Symbol and style of each action."""
 
@@ -123,8 +121,8 @@ def format_summary(entries: Sequence[PlanEntry]) -> str:
     """Summarize a plan in one line."""
     counts = Counter(each.action for each in entries)
     changes = ", ".join(f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change)
-    refused = f"; {counts[PlanAction.REFUSE]} refused" if counts[PlanAction.REFUSE] else ""
-    return f"{changes or 'nothing to do'}{refused}"
+    denied = f"; {counts[PlanAction.DENY]} denied" if counts[PlanAction.DENY] else ""
+    return f"{changes or 'no changes'}{denied}"
 
 
 def print_text(entries: Sequence[PlanEntry]) -> None:
@@ -148,7 +146,7 @@ def print_markdown(entries: Sequence[PlanEntry]) -> None:
     typer.echo(f"### Freehold plan: {format_summary(entries)}\n")
     notable = [each for each in entries if each.action is not PlanAction.NONE or each.reason or each.notes]
     if notable:
-        typer.echo("| | resource | object | why |\n| --- | --- | --- | --- |")
+        typer.echo("| | resource | object | details |\n| --- | --- | --- | --- |")
     for each in notable:
         cells = (each.action.value, str(each.resource), each.object, "; ".join([*_detail_lines(each), *each.notes]))
         typer.echo(f"| {' | '.join(map(_escape_cell, cells))} |")

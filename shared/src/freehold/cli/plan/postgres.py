@@ -87,18 +87,18 @@ class _PostgresPlanner:
             first, *others = await self._plan_children(resource)
         except ValidationError as error:
             # The parent is unreadable, and the notes name it.
-            first, others = PlanEntry(resource.key, "", PlanAction.REFUSE, reason="; ".join(error_messages(error))), []
+            first, others = PlanEntry(resource.key, "", PlanAction.DENY, reason="; ".join(error_messages(error))), []
         return [_with_notes(first, notes), *others]
 
     async def _plan_children(self, resource: Object) -> list[PlanEntry]:
         spec = resource.parsed(CUSTOM_KINDS[resource.kind].resource.spec)
         if not isinstance(spec, PostgresClusterSpec | PostgresDatabaseSpec):
-            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="nothing is made for a class itself")]
+            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="a class has no objects of its own")]
         if spec.paused:
-            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="it is paused: nothing is changed")]
+            return [PlanEntry(resource.key, "", PlanAction.NONE, reason="the resource is paused")]
         path, reference = parent_of(spec, resource.namespace)
         if (parent := await self._get(path, reference.namespace, reference.name)) is None:
-            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=format_parent_missing(reference))]
+            return [PlanEntry(resource.key, "", PlanAction.DENY, reason=format_parent_missing(reference))]
         if isinstance(spec, PostgresDatabaseSpec):
             return [each async for each in self._plan_databases(resource, spec)]
         effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
@@ -145,15 +145,17 @@ class _PostgresPlanner:
             desired = desired_database(entry, names, cluster.name, owner, existing)
             adopts = entry.adoption_policy == "adopt"
             check = ownership.check_child_ownership(existing, owner, adopt=adopts) if existing else None
-            role_notes = (f"role {role} is made" for role in entry.role_fields.values() if role not in existing_roles)
+            role_notes = (
+                f"role {role} will be created" for role in entry.role_fields.values() if role not in existing_roles
+            )
             yield _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
         before = self._stored.get(resource.key)
         for entry in before.parsed(PostgresDatabaseSpec).databases if before else ():
             if entry.name not in {each.name for each in spec.databases}:
                 retained = statements.should_retain(
-                    entry.deletion_policy, await self._database_evidence(resource, spec, entry.name)
+                    entry.deletion_policy, await self._database_proof(resource, spec, entry.name)
                 )
-                reason = "it isn't declared any more, and stays: its deletionPolicy is Retain" if retained else ""
+                reason = "removed from the spec, but kept because its deletionPolicy is Retain" if retained else ""
                 yield PlanEntry(
                     resource.key,
                     f"database {entry.name}",
@@ -161,7 +163,7 @@ class _PostgresPlanner:
                     reason=reason,
                 )
 
-    async def _database_evidence(
+    async def _database_proof(
         self, resource: Object, spec: PostgresDatabaseSpec, database: str
     ) -> OwnershipProof | None:
         account = await resolve_account(DATABASE, spec, resource.namespace, self._live)
@@ -186,7 +188,7 @@ def _plan_child(
     if existing is None or check is None:
         return PlanEntry(resource, description, PlanAction.CREATE, manifest=_without_owner_references(desired.body))
     if check.ownership is Ownership.FOREIGN:
-        return PlanEntry(resource, description, PlanAction.REFUSE, reason=check.message)
+        return PlanEntry(resource, description, PlanAction.DENY, reason=check.message)
     patch = build_merge_patch(desired.fields, desired.body, existing) or {}
     differences = (*_patch_diffs(patch, existing.raw), *_parameter_diffs(desired, existing))
     if check.ownership is not Ownership.OWNED:

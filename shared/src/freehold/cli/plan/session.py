@@ -1,3 +1,5 @@
+"""Read the resources and open the Snowflake session for a plan."""
+
 from __future__ import annotations
 
 import os
@@ -46,14 +48,14 @@ async def plan_snowflake(
         def report_progress() -> None:
             nonlocal done
             done += 1
-            status.update(f"{done:,} of {len(resources):,} resources looked at")
+            status.update(f"planning resources: {done:,} of {len(resources):,}")
 
         async with SnowflakeClient("freehold-plan") as snowflake:
             logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ)
             planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
             entries = list(await planner.plan(report_progress))
             for each in await _list_undeclared(kube, resources, selector) if prune else ():
-                status.update(f"looking at {each.key}, which no manifest declares")
+                status.update(f"planning the deletion of {each.key}")
                 entries += await planner.prune(each)
     return entries
 

@@ -72,12 +72,12 @@ from freehold.snowflake.sql.query_tag import QueryTag
 
 
 class DependencyCycleError(ValueError):
-    """The resources in `members` depend on each other in a cycle."""
+    """The resources in `resources` depend on each other in a cycle."""
 
-    def __init__(self, members: tuple[Key, ...]) -> None:
-        cycle = " -> ".join(map(str, members))
-        super().__init__(f"these resources wait for each other: {cycle}. Leave one of the references out")
-        self.members = tuple(dict.fromkeys(members))
+    def __init__(self, resources: tuple[Key, ...]) -> None:
+        cycle = " -> ".join(map(str, resources))
+        super().__init__(f"dependency cycle: {cycle}; remove one of the references")
+        self.resources = tuple(dict.fromkeys(resources))
 
 
 def topological_levels(dependencies: Mapping[Key, Iterable[Key]]) -> Iterator[tuple[Key, ...]]:
@@ -157,7 +157,7 @@ class SnowflakePlanner:
         try:
             levels = list(topological_levels(self.dependencies))
         except DependencyCycleError as cycle:
-            return [PlanEntry(key, "", PlanAction.REFUSE, reason=str(cycle)) for key in cycle.members]
+            return [PlanEntry(key, "", PlanAction.DENY, reason=str(cycle)) for key in cycle.resources]
         semaphore = asyncio.Semaphore(MAX_CONCURRENT_RESOURCES)
 
         async def plan_one(key: Key) -> None:
@@ -179,7 +179,7 @@ class SnowflakePlanner:
             held = await ClaimStore(self.kube, resolve_holder).list_by_holder(resource_holder(resource))
             return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
         except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
-            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
+            return [PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error))]
 
     def _contained_in(self, outer: Key) -> Callable[[Identity], bool]:
         """Return a predicate that tests whether an object is contained in an object of the resource `outer`."""
@@ -204,7 +204,7 @@ class SnowflakePlanner:
         try:
             return tuple([each async for each in self._iter_entries(resource, notes)])
         except (ResourceDenied, PrepareError, ConfigurationError, InvalidName, SnowflakeError) as error:
-            return (PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error), notes=tuple(notes)),)
+            return (PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error), notes=tuple(notes)),)
 
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         """Yield the entries of a resource, appending warnings to `notes`."""
@@ -246,7 +246,7 @@ class SnowflakePlanner:
         for identity in identities:
             target = kind.target_for(identity.name)
             if bulk_grants.parse_bulk_grant(identity.name):
-                reason = "it stands for a grant on each object; those that are yet to be made get theirs then"
+                reason = "granted on each object separately; new objects get the grant after they are created"
                 yield PlanEntry(key, str(target), PlanAction.NONE, reason=reason, notes=tuple(notes))
                 continue
             claim = (
@@ -301,7 +301,9 @@ class SnowflakePlanner:
         earlier_drops = self.drops[config.key]
         self.drops[config.key] += 1
         blocker = check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
-        return replace(entry, notes=(*entry.notes, f"it waits: {blocker.message}")) if blocker else entry
+        return (
+            replace(entry, notes=(*entry.notes, f"the drop will be delayed: {blocker.message}")) if blocker else entry
+        )
 
     def _unapplied_provider_hint(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
         """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""
@@ -309,17 +311,17 @@ class SnowflakePlanner:
         config = self.configs.get(Key(PROVIDER_CONFIG.kind, provider.namespace, provider.name)) if provider else None
         if config is None or config.uid or not isinstance(resolved, Resolved):
             return ()
-        problem = f"ProviderConfig {config.namespace}/{config.name} is only among the manifests"
-        return (f"{problem}: apply it, and plan again when it is Ready; --offline prints the SQL until then",)
+        problem = f"ProviderConfig {config.namespace}/{config.name} has not been applied yet"
+        return (f"{problem}; apply it and plan again when it is Ready, or use --offline to print the SQL",)
 
     def _check_manifest_conflicts(self, key: Key, identities: Sequence[Identity]) -> None:
         """Raise ResourceDenied if a dependency is denied or another manifest declares the same object."""
         for dependency in sorted(self.dependencies[key]):
-            if any(each.action is PlanAction.REFUSE for each in self.entries.get(dependency, ())):
-                raise ResourceDenied(f"it waits for {dependency}, which is refused")
+            if any(each.action is PlanAction.DENY for each in self.entries.get(dependency, ())):
+                raise ResourceDenied(f"depends on {dependency}, which is denied")
         for other, other_identities in self.identities.items():
             if other < key and (duplicates := set(other_identities) & set(identities)):
-                raise ResourceDenied(f"{min(duplicates).fqn} is declared by {other} as well: leave one of the two out")
+                raise ResourceDenied(f"{min(duplicates).fqn} is also declared by {other}; remove one of the two")
 
     async def _resolve(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
         resolved = await resolve(kind, namespace, spec, self.get)
@@ -361,10 +363,10 @@ class _DependencyReader:
     async def read_referenced(self, ref: ResourceRef) -> Object:
         referenced = await self.get(KINDS[ref.kind].resource.path, ref.namespace, ref.name)
         if referenced is None:
-            raise ResourceDenied(f"{ref} doesn't exist: give its file, too, or apply it first")
+            raise ResourceDenied(f"{ref} not found; add its file with --filename or apply it first")
         ready = any(each.type == "Ready" and each.status == "True" for each in get_conditions(referenced))
         if not ready and Key(ref.kind, ref.namespace, ref.name) not in self.planned:
-            self.notes.append(f"{ref} isn't ready, which the controllers wait for")
+            self.notes.append(f"{ref} is not Ready; the controller will wait for it")
         return referenced
 
     async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
@@ -420,7 +422,7 @@ async def _plan_reconcile(
 
     async def check_recreate(simulated: ReconcileInput) -> Blocked | None:
         if reason := retention_reason(simulated) or simulated.invalid_annotation:
-            return Blocked(Reason.DELETE_BLOCKED, f"{simulated} stays: {reason}")
+            return Blocked(Reason.DELETE_BLOCKED, f"cannot recreate {simulated}: {reason}")
         return await _check_droppable(observer, simulated, login, force=force)
 
     def check_update(update: Update) -> Blocked | None:
@@ -437,7 +439,7 @@ async def _plan_reconcile(
     )
     if plan.blocker:
         postponed = isinstance(plan.decision, Blocked) and plan.blocker.reason in _POSTPONING_REASONS
-        action = PlanAction.NONE if postponed else PlanAction.REFUSE
+        action = PlanAction.NONE if postponed else PlanAction.DENY
         return PlanEntry(resource, str(subject), action, reason=plan.blocker.message)
     creates = isinstance(plan.decision, Create | Recreate) and not parent_planned
     adopts = (
@@ -451,7 +453,7 @@ async def _plan_reconcile(
         PlanAction.ADOPT if adopts else _ACTIONS.get(type(plan.decision), PlanAction.NONE),
         plan.diffs,
         tuple(each.redacted for each in plan.statements),
-        "it differs, and is left as it is" if isinstance(plan.decision, ReportDrift) else "",
+        "drift is reported but not corrected" if isinstance(plan.decision, ReportDrift) else "",
         await _future_owner_warnings(observer) if creates else (),
     )
 
@@ -484,13 +486,13 @@ async def _plan_deletion(
                 )
             decision = blocked
     if isinstance(decision, Blocked):
-        return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=f"it isn't dropped: {decision.message}")
+        return PlanEntry(resource, str(subject), PlanAction.DENY, reason=f"the drop is blocked: {decision.message}")
     return None
 
 
 def _plan_from_last_applied(resource: Key, observer: Observer, subject: ReconcileInput) -> PlanEntry:
     """Predict the outcome from the last applied spec, for an object that the role cannot read."""
-    note = f"role {observer.settings.role} can't read it: what the manifest changes is told, and no drift or SQL"
+    note = f"role {observer.settings.role} cannot read the object, so the plan shows spec changes but no drift or SQL"
     reason = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
     action = PlanAction.RECREATE if subject.force_new_hash == subject.spec_hash else PlanAction.ALTER
     return PlanEntry(resource, str(subject), action if reason else PlanAction.NONE, reason=reason, notes=(note,))
@@ -517,7 +519,5 @@ async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:
     owner = await future_owner(observer)
     if owner in (None, observer.role):
         return ()
-    warning = (
-        f"role {owner} would own it from birth on, by a future grant of OWNERSHIP, and Freehold would leave it alone"
-    )
-    return (f"{warning}: have the ProviderConfig work as that role, or revoke the future grant",)
+    warning = f"a future grant of OWNERSHIP would give the object to role {owner}, and Freehold would not manage it"
+    return (f"{warning}; use that role in the ProviderConfig or revoke the future grant",)

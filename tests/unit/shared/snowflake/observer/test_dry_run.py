@@ -38,7 +38,7 @@ async def test_controller_reports_missing_show_privilege(read_only: bool) -> Non
 
 async def test_plan_reports_missing_show_privilege(monkeypatch: pytest.MonkeyPatch) -> None:
     entry = await plan_share(account("CREATE SHARE"), monkeypatch)
-    assert entry.action is PlanAction.REFUSE
+    assert entry.action is PlanAction.DENY
     assert REMEDY in entry.reason
 
 

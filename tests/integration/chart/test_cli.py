@@ -136,7 +136,7 @@ def test_release_fails_if_claim_is_acquired_during_confirmation(
     release.api(service_account("webhook")).request("PUT", path, acquired)
     _, err = process.communicate('"SALES"\n', DEADLINE)
     assert process.returncode == 1
-    assert "taken or changed meanwhile" in err
+    assert "modified concurrently" in err
     assert claim_exists(release)
 
 

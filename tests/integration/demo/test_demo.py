@@ -128,10 +128,10 @@ def test_quick_start_runs_as_written(demo: RunningDemo) -> None:
 
 def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
     assert demo.shell("helm list --all-namespaces --short") == "freehold\n"
-    assert "the webhook answered a dry run" in demo.shell("COLUMNS=200 freehold doctor")
+    assert "the webhook responded to a dry run" in demo.shell("COLUMNS=200 freehold doctor")
     assert 'CREATE DATABASE "LEGACY" -- failed: 002002\n' in demo.shell("devstack statements")
     assert "stores no data" in demo.attempt('devstack sql "SELECT * FROM LEGACY.PUBLIC.T"').stdout
-    assert "nothing to do" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
+    assert "Plan: no changes" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
 
 
 def test_logs_work_and_exec_points_to_cluster_demo(demo: RunningDemo) -> None:

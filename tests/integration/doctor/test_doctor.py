@@ -127,21 +127,25 @@ def test_healthy_checks_report_ok(doctor_runs: DoctorRuns, check: str) -> None:
     ("state", "check", "expected"),
     [
         ("new", "deployments", "error: freehold-webhook: 0 of 2 replicas ready -> kubectl -n freehold describe pods"),
-        ("new", "certificates", "error: Secret freehold/freehold-webhook-authority holds no certificate"),
+        ("new", "certificates", "error: Secret freehold/freehold-webhook-authority contains no certificate"),
         ("new", "webhook", "error: no CA is injected"),
-        ("new", "providers", "warning: there is no ProviderConfig yet"),
+        ("new", "providers", "warning: no ProviderConfig found"),
         ("running", "leases", "ok: account: "),
         ("running", "leases", "error: schema: "),
         ("running", "providers", "ok: freehold/default logs in to FREEHOLD.DEVSTACK as ANNA with role FREEHOLD"),
         ("running", "providers", "error: freehold/wrong: "),
         ("running", "privileges", 'for AccountRole -> GRANT CREATE ROLE ON ACCOUNT TO ROLE "SHORTSIGHTED"'),
-        ("running", "privileges", "warning: freehold/weak: role SHORTSIGHTED can't prove that an object is gone"),
+        (
+            "running",
+            "privileges",
+            "warning: freehold/weak: role SHORTSIGHTED cannot verify that an object does not exist",
+        ),
         ("running", "resources", "kubectl -n freehold describe accountroles.snowflake.freehold.dev denied"),
-        ("broken", "webhook", "error: the API server gets no answer from the webhook"),
-        ("broken", "rbac", "error: freehold-schema may not create claims"),
-        ("broken", "crds", "error: of version 0.0.1"),
+        ("broken", "webhook", "error: the API server cannot reach the webhook"),
+        ("broken", "rbac", "error: freehold-schema cannot create claims"),
+        ("broken", "crds", "error: version 0.0.1"),
         ("broken", "policies", "ValidatingAdmissionPolicyBinding freehold-claims"),
-        ("broken", "claims", 'warning: owned by a resource that is gone: "KEPT"'),
+        ("broken", "claims", 'warning: owned by a deleted resource: "KEPT"'),
     ],
 )
 def test_finding_describes_problem(doctor_runs: DoctorRuns, state: str, check: str, expected: str) -> None:
@@ -151,7 +155,7 @@ def test_finding_describes_problem(doctor_runs: DoctorRuns, state: str, check: s
 def test_role_from_role_script_has_all_privileges(doctor_runs: DoctorRuns) -> None:
     (findings,) = (each for each in doctor_runs.findings("running", "privileges") if "freehold/default" in each)
     assert findings.startswith("ok: ")
-    assert "not for" not in findings
+    assert "missing for" not in findings
 
 
 def test_rejected_credentials_are_skipped_and_own_credentials_need_named_provider(doctor_runs: DoctorRuns) -> None:
@@ -164,8 +168,8 @@ def test_exit_code_distinguishes_errors_from_missing_installation(doctor_runs: D
 
 def test_text_output_shows_remedy_below_finding(doctor_runs: DoctorRuns) -> None:
     lines = [" ".join(each.split()) for each in doctor_runs.results["named"].stdout.splitlines()]
-    index = lines.index("webhook error the API server gets no answer from the webhook")
-    assert lines[index + 1].startswith("→ see kubectl -n freehold logs deployment/freehold-webhook")
+    index = lines.index("webhook error the API server cannot reach the webhook")
+    assert lines[index + 1].startswith("→ run `kubectl -n freehold logs deployment/freehold-webhook")
 
 
 def test_no_secret_is_printed(doctor_runs: DoctorRuns) -> None:

@@ -209,4 +209,4 @@ async def test_storage_inherited_from_class_cannot_shrink(platform: PostgresPlat
 
 async def test_missing_class_is_denied(platform: PostgresPlatform) -> None:
     denial = await platform.create(CLUSTERS, "new", {"class": f"{platform.name}-not"})
-    assert f"there is no PostgresClusterClass {platform.name}-not" in str(denial)
+    assert f"PostgresClusterClass {platform.name}-not not found" in str(denial)

@@ -150,10 +150,11 @@ async def test_ready_only_when_ca_bundle_verifies_certificate(
 
     running = asyncio.create_task(readiness.run(WebhookCertificate(unregistered.folder)))
     await eventually(
-        lambda: reports("there is no ValidatingWebhookConfiguration"), "an error about the missing configuration"
+        lambda: reports(f"ValidatingWebhookConfiguration {unregistered.name} not found"),
+        "an error about the missing configuration",
     )
     unregistered.register(url, trusted=[LocalCA()])
-    await eventually(lambda: reports("doesn't verify our certificate"), "an error about the CA bundle")
+    await eventually(lambda: reports("does not verify the serving certificate"), "an error about the CA bundle")
     unregistered.register(url)
     await eventually(lambda: reports("ready"), "readiness")
     running.cancel()

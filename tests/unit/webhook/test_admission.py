@@ -168,7 +168,7 @@ async def test_missing_reference_is_admitted_with_warning(
 ) -> None:
     result = await env.submit(kind, "a", "x", spec)
     assert result.outcome is Outcome.UNDECIDED
-    assert result.message == f"{missing} not found; until that changes, what refers to it isn't checked"
+    assert result.message == f"{missing} not found. Resources that reference it cannot be checked yet"
     # The message is the same for all referring resources, so kubectl prints it only once.
     assert (await env.submit(kind, "a", "y", {**spec, "name": "E"})).message == result.message
     assert env.claims == {}
@@ -196,8 +196,8 @@ async def test_missing_or_unreadable_provider_in_another_namespace_is_undecided(
     result = await env.submit("Database", "a", "x", spec)
     assert result.outcome is Outcome.UNDECIDED
     assert result.message == (
-        "ProviderConfig platform/x in spec.providerRef doesn't exist yet, or can't be read; until that changes, "
-        "what refers to it isn't checked"
+        "ProviderConfig platform/x in spec.providerRef is missing or unreadable. "
+        "Resources that reference it cannot be checked yet"
     )
     assert env.claims == {}
 
@@ -249,8 +249,9 @@ async def test_owner_cannot_switch_to_another_account(to: str, owns: bool, outco
     if outcome is Outcome.DENIED:
         assert result.cause == "IdentityChanged"
         assert result.message == (
-            'Database a/db owns "ANALYTICS" in account ACME.PROD (AWS_EU_CENTRAL_1.AB12345), and providerRef would '
-            "lead to account ACME.TEST (R.OTHER): leave it as it is, or delete the resource and apply it again"
+            'Database a/db owns "ANALYTICS" in account ACME.PROD (AWS_EU_CENTRAL_1.AB12345), but "
+        "spec.providerRef points to account ACME.TEST (R.OTHER). "
+            "Revert the change, or delete and recreate the resource."
         )
         assert len(env.claims) == 1
 
@@ -374,7 +375,7 @@ async def test_recreation_requires_matching_force_new_hash(env: AdmissionEnv, sp
     annotations = {"freehold.dev/force-new": spec_hash}
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"}, annotations=annotations)
     assert result.outcome is outcome
-    assert result.outcome is Outcome.DENIED or any("requires recreating the object" in each for each in result.warnings)
+    assert result.outcome is Outcome.DENIED or any("dropped and recreated" in each for each in result.warnings)
 
 
 @pytest.mark.parametrize(
@@ -422,7 +423,7 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     result = await env.submit("Warehouse", "a", "w", spec)
     assert result.outcome is Outcome.DENIED
-    assert result.message == "spec.tables: invalid identifier 'a..b'"
+    assert result.message == ("spec.tables: invalid identifier 'a..b'; enclose parts with special characters in double quotes")
     assert env.claims == {}
 
 
@@ -490,7 +491,7 @@ async def test_review_times_out(env: AdmissionEnv) -> None:
     env.admission = AdmissionValidator(env.store, never, allowed_hosts=[], timeout=0.01)
     result = await env.submit_database("a")
     assert result.outcome is Outcome.UNDECIDED
-    assert "didn't answer within 0.01 s" in result.message
+    assert "did not respond within 0.01s" in result.message
 
 
 async def test_spec_with_unknown_field_is_undecided(env: AdmissionEnv) -> None:
@@ -597,7 +598,7 @@ async def test_unreadable_spec_can_be_paused(env: AdmissionEnv) -> None:
     unreadable = {"name": "a\0b", "of": "another release"}
     paused = await env.submit("Database", "a", "x", {**unreadable, "paused": True}, old=unreadable)
     assert paused.outcome is Outcome.ALLOWED
-    assert any("can't read its spec" in warning for warning in paused.warnings)
+    assert any("cannot read the spec" in warning for warning in paused.warnings)
     resumed = await env.submit("Database", "a", "x", unreadable, old={**unreadable, "paused": True})
     assert resumed.cause == Cause.UNREADABLE_SPEC
     more = await env.submit("Database", "a", "x", {**unreadable, "paused": True, "name": "B"}, old=unreadable)

@@ -236,7 +236,7 @@ async def test_resource_with_invalid_identity_can_be_updated_and_corrected(env: 
     assert (await env.apply(OWNERSHIP, "a", **invalid)).cause == Cause.INVALID
     changed = await env.apply(OWNERSHIP, "a", old=invalid, **invalid, managementPolicies={"driftPolicy": "detect-only"})
     assert changed.outcome is Outcome.ALLOWED
-    assert changed.warnings == ("invalid identifier 'a..b'",)
+    assert changed.warnings == ("invalid identifier 'a..b'; enclose parts with special characters in double quotes",)
     assert (await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.", roleName="R")).cause == Cause.INVALID
     corrected = await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.b.c", roleName="R")
     assert corrected.outcome is Outcome.ALLOWED
@@ -263,4 +263,5 @@ async def test_forbidden_reference_does_not_reveal_existence(env: IdentityEnv, s
     assert (result.outcome, result.cause) == (Outcome.DENIED, "RefNamespaceNotAllowed")
     assert "spec.schemaRef" in result.message
     assert "exist" not in result.message
+    assert "not found" not in result.message
     assert env.claims == {}

@@ -79,14 +79,14 @@ def env() -> PostgresAdmissionEnv:
 async def test_cluster_with_missing_class_is_denied(env: PostgresAdmissionEnv) -> None:
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "standart"})
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
-    assert result.message.startswith("spec.class: there is no PostgresClusterClass standart")
+    assert result.message.startswith("spec.class: PostgresClusterClass standart not found")
 
 
 async def test_cluster_with_deleted_class_can_be_paused_and_changed(env: PostgresAdmissionEnv) -> None:
     old = {"class": "gone"}
     result = await env.submit_postgres("PostgresCluster", "orders", {**old, "hibernated": True}, old=old)
     assert result.outcome is Outcome.UNDECIDED
-    assert "PostgresClusterClass gone in spec.class doesn't exist" in result.message
+    assert "PostgresClusterClass gone in spec.class not found" in result.message
     paused = await env.submit_postgres("PostgresCluster", "orders", {**old, "paused": True}, old=old)
     assert paused.outcome is Outcome.ALLOWED
 
@@ -154,7 +154,7 @@ async def test_unreadable_class_is_undecided(env: PostgresAdmissionEnv) -> None:
     env.put("PostgresClusterClass", "newer", "", {**CLASS, "sharding": {}})
     result = await env.submit_postgres("PostgresCluster", "new", {"class": "newer"})
     assert result.outcome is Outcome.UNDECIDED
-    assert "has a spec that this release can't read" in result.message
+    assert "has a spec that this version of Freehold cannot read" in result.message
 
 
 async def test_database_with_missing_cluster_is_undecided(env: PostgresAdmissionEnv) -> None:

@@ -88,13 +88,15 @@ def test_message_is_escaped_and_truncated() -> None:
 def test_undecided_is_allowed_with_warning() -> None:
     response = response_for(undecided(Cause.API_SERVER_UNAVAILABLE, "not checked"))
     assert response["allowed"] is True
-    assert response["warnings"] == ["not checked. Freehold decides later: see the condition Ready"]
+    assert response["warnings"] == ["not checked. The controller will check again; see the Ready condition."]
 
 
 def test_undecided_is_denied_in_strict_mode() -> None:
     response = response_for(undecided(Cause.API_SERVER_UNAVAILABLE, "not checked"), strict=True)
     assert response["allowed"] is False
-    assert response["status"]["message"].startswith("not checked. This installation denies what can't be checked")
+    assert response["status"]["message"].startswith(
+        "not checked. Strict admission denies requests that cannot be checked"
+    )
 
 
 @pytest.mark.parametrize("strict", [False, True])

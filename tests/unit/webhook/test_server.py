@@ -270,7 +270,7 @@ def test_not_ready_before_a_bundle_was_injected(certificates: WebhookCertificate
 
 def test_not_ready_with_the_bundle_of_another_authority(certificates: WebhookCertificate) -> None:
     message = ca_bundle_error(configuration(LocalCA().pair.certificate), certificates)
-    assert "doesn't verify our certificate" in (message or "")
+    assert "does not verify the serving certificate" in (message or "")
 
 
 def test_not_ready_with_a_certificate_for_another_name(certificates: WebhookCertificate, authority: LocalCA) -> None:

@@ -164,8 +164,8 @@ def parse_object_query(text: str, account: str | None, namespace_class: str | No
     try:
         return ObjectQuery(_parse_name(text.strip()), account, object_class)
     except InvalidName as error:
-        remedy = "use DB.SCHEMA.NAME, with double quotes around parts that are not uppercase"
-        raise console.fail(f"{error}; {remedy}", console.EXIT_USAGE) from error
+        expected = 'expected DB.SCHEMA.NAME, or DB.SCHEMA."name" to preserve case'
+        raise console.fail(f"{error} ({expected})", console.EXIT_USAGE) from error
 
 
 def is_in_account(claimed: ClaimedIdentity, account: str | None) -> bool:

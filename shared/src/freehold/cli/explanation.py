@@ -211,7 +211,7 @@ def _format_claim(
         case TransferPending():
             return f"{description} will be transferred to this resource when {holder} is deleted"
         case HolderUnknown():
-            return f"{description} is claimed by {holder}: {outcome.reason}; check that you can read that resource"
+            return f"{description} is claimed by {holder} ({outcome.reason}); check that you can read that resource"
     since = outcome.claim.held_since
     if since is not None and now - since >= GRACE_PERIOD:
         return finding.message

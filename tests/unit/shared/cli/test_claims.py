@@ -87,7 +87,7 @@ def test_list_exits_1_when_empty_and_2_for_unknown_kind(populated: CliCluster) -
     assert populated.run("claims", "list", "--namespace=c").exit_code == 1
     wrong = populated.run("claims", "list", "--kind=tabel")
     assert wrong.exit_code == 2
-    assert "there is no kind 'tabel': it is one of" in wrong.stderr
+    assert "unknown kind 'tabel'; use one of" in wrong.stderr
 
 
 def test_show_accepts_claim_name_or_object_name(populated: CliCluster) -> None:
@@ -136,8 +136,8 @@ def test_releasing_live_claim_requires_force(populated: CliCluster) -> None:
     assert SALES.hash in populated.claims
     forced = populated.run("claims", "release", SALES.hash, "--yes", "--force")
     assert forced.exit_code == 0
-    assert "Database a/sales loses the object" in forced.stderr
-    assert "the proof of ownership goes" in forced.stderr
+    assert "Database a/sales will lose ownership" in forced.stderr
+    assert "the proof of ownership will be deleted" in forced.stderr
     assert SALES.hash not in populated.claims
 
 
@@ -149,7 +149,7 @@ def test_claim_is_not_released_when_holder_cannot_be_read(populated: CliCluster)
     populated.kube.before_request = fail
     result = populated.run("claims", "release", "loading", "--yes")
     assert result.exit_code == 1
-    assert "it isn't known whether Warehouse b/loading still stands for the object" in result.stderr
+    assert "cannot determine whether Warehouse b/loading still manages the object" in result.stderr
     assert LOADING.hash in populated.claims
 
 
@@ -162,5 +162,5 @@ def test_claim_changed_during_confirmation_is_not_released(populated: CliCluster
     populated.kube.before_request = take
     result = populated.run("claims", "release", "loading", "--yes")
     assert result.exit_code == 1
-    assert "taken or changed meanwhile" in result.stderr
+    assert "modified concurrently" in result.stderr
     assert LOADING.hash in populated.claims

@@ -50,7 +50,7 @@ def test_certificate_status_depends_on_age(age: int, status: FindingStatus) -> N
 def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
     leaf, other_ca = LocalCA().issue("webhook"), LocalCA().pair
     *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(other_ca.certificate), NOW)
-    assert last == (FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it")
+    assert last == (FindingStatus.ERROR, "the serving certificate was not issued by a CA in the webhook's caBundle")
 
 
 @pytest.mark.parametrize(
@@ -64,10 +64,10 @@ def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
         (
             [assignment_lease(), replica_lease("a"), replica_lease("b", ago=16, skew=600)],
             FindingStatus.WARNING,
-            "32 of 64 shards have no",
+            "32 of 64 shards are not owned by a live replica",
         ),
-        ([assignment_lease(), replica_lease("a", ago=16)], FindingStatus.ERROR, "no replica renews"),
-        ([assignment_lease("{"), replica_lease("a")], FindingStatus.ERROR, "can't be read"),
+        ([assignment_lease(), replica_lease("a", ago=16)], FindingStatus.ERROR, "no replica is renewing"),
+        ([assignment_lease("{"), replica_lease("a")], FindingStatus.ERROR, "cannot read the shard assignment"),
         ([replica_lease("a")], FindingStatus.WARNING, "64 of 64"),
     ],
 )

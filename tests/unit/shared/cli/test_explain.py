@@ -61,7 +61,7 @@ def test_conflict_names_the_owner(claimed: CliCluster) -> None:
     result = claimed.run("claims", "explain", "db", "b/second")
     assert result.exit_code == 1
     allowed, owned = result.stdout.splitlines()[1:]
-    assert allowed.split(maxsplit=3) == ["Database", "b/second", "ok", "ProviderConfig b/default allows it"]
+    assert allowed.split(maxsplit=3) == ["Database", "b/second", "ok", "ProviderConfig b/default allows this resource"]
     assert owned.split()[2] == "denied"
     assert '"SALES" in account ACME.PROD is owned by Database a/sales' in owned
 
@@ -80,7 +80,7 @@ def test_claim_of_deleted_holder_is_reported_as_free(claimed: CliCluster, tmp_pa
     claimed.kube.remove(DATABASES, "sales", "a")
     finding = findings(claimed, manifest(tmp_path, name="SALES"))[-1]
     assert finding[0] == "ok"
-    assert "free to be taken: Database a/sales doesn't stand for it any more" in finding[1]
+    assert "can be claimed because Database a/sales no longer manages it" in finding[1]
 
 
 def test_new_claim_is_reported_as_within_grace_period(claimed: CliCluster, tmp_path: Path) -> None:
@@ -92,7 +92,8 @@ def test_transfer_target_is_reported_as_waiting_for_holder_deletion(claimed: Cli
     annotations = {TRANSFER_ANNOTATION: "b/mine"}
     claimed.kube.put(DATABASES, "sales", "a", metadata={"annotations": annotations}, spec={"name": "SALES"})
     assert (
-        "goes over to it when Database a/sales is deleted" in findings(claimed, manifest(tmp_path, name="SALES"))[-1][1]
+        "will be transferred to this resource when Database a/sales is deleted"
+        in findings(claimed, manifest(tmp_path, name="SALES"))[-1][1]
     )
 
 
@@ -101,7 +102,7 @@ def test_changed_identity_names_old_and_new_object(claimed: CliCluster) -> None:
     claimed.add_database("a", "sales", "RENAMED")
     finding = findings(claimed, "Database", "a/sales")[-1]
     assert finding[0] == "denied"
-    assert f'owns "SALES" in {ACCOUNT}, but stands for "RENAMED" in {ACCOUNT} now' in finding[1]
+    assert f'owns "SALES" in {ACCOUNT}, but now resolves to "RENAMED" in {ACCOUNT};' in finding[1]
 
 
 def test_forbidden_holder_is_reported_as_unknown(claimed: CliCluster, tmp_path: Path) -> None:
@@ -112,18 +113,18 @@ def test_forbidden_holder_is_reported_as_unknown(claimed: CliCluster, tmp_path: 
     claimed.kube.before_request = forbid
     finding = findings(claimed, manifest(tmp_path, name="SALES"))[-1]
     assert finding[0] == "unknown"
-    assert "see to it that you may read that too" in finding[1]
+    assert "check that you can read that resource" in finding[1]
 
 
 @pytest.mark.parametrize(
     ("arguments", "finding"),
     [
-        ((), "name a KIND and a [NAMESPACE/]NAME, or a file"),
-        (("Database",), "name a KIND and a [NAMESPACE/]NAME, or a file"),
-        (("Database", "a/b", "-f", "x"), "name a KIND and a [NAMESPACE/]NAME, or a file"),
-        (("Tabel", "a/b"), "there is no kind 'Tabel'"),
+        ((), "specify either KIND and [NAMESPACE/]NAME, or --filename"),
+        (("Database",), "specify either KIND and [NAMESPACE/]NAME, or --filename"),
+        (("Database", "a/b", "-f", "x"), "specify either KIND and [NAMESPACE/]NAME, or --filename"),
+        (("Tabel", "a/b"), "unknown kind 'Tabel'"),
         (("-f", "/nowhere.yaml"), "No such file"),
-        (("-f", "/dev/null"), "no manifest is of a kind that has an object"),
+        (("-f", "/dev/null"), "no manifests of a supported kind"),
     ],
 )
 def test_usage_error_exits_2(cluster: CliCluster, arguments: tuple[str, ...], finding: str) -> None:
@@ -164,7 +165,7 @@ def test_custom_kind_is_explained_from_a_file_and_by_short_name(cluster: CliClus
 
 def test_missing_resource_is_reported(cluster: CliCluster) -> None:
     assert findings(cluster, "Database", "none") == [
-        ("denied", "there is no such resource: name another one, or a file of manifests")
+        ("denied", "resource not found; check the name, or pass its manifest with --filename")
     ]
 
 

@@ -42,7 +42,7 @@ def test_only_explicitly_set_attributes_are_imported(address: str, spec: dict[st
 
 def test_a_password_is_reported_as_unmanaged_and_never_printed() -> None:
     result = run_import(RESOURCES)
-    assert "snowflake_user.this: left unmanaged: password\n" in result.stderr
+    assert "snowflake_user.this: attributes left unmanaged: password\n" in result.stderr
     assert "Never-Printed" not in result.output
 
 

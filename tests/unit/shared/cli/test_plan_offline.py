@@ -88,8 +88,8 @@ def test_plan_includes_post_create_statements(tmp_path: Path) -> None:
     ("text", "message", "exit_code"),
     [
         ("a: [", 'manifests.yaml", line 1', 1),
-        ("- a", "not a manifest but a list", 1),
-        ("kind: Database", "a Database has no metadata.name", 1),
+        ("- a", "expected a manifest, got list", 1),
+        ("kind: Database", "Database: metadata.name is required", 1),
         ("{kind: Database, metadata: {name: d}, spec: {name: D, nme: E}}", "spec.nme: unknown field", 1),
         (
             INVALID_TYPE_MANIFEST,
@@ -132,4 +132,4 @@ def test_plan_reports_reference_missing_from_files(tmp_path: Path) -> None:
         app, ["plan", "--offline", "-f", _write_manifests(tmp_path, REFERRING_MANIFESTS.split("---")[2])]
     )
     assert result.exit_code == 1
-    assert "spec.warehouseRef names Warehouse default/wh, which no file holds: give its file, too" in result.stderr
+    assert "spec.warehouseRef: Warehouse default/wh not found in the manifests; add its file" in result.stderr

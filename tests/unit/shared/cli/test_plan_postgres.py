@@ -106,7 +106,7 @@ def test_new_resources_plan_their_child_objects(cluster: CliCluster, tmp_path: P
     )
     by_object = {each["object"]: each for each in entries}
     assert by_object["Cluster orders"]["manifest"]["spec"]["postgresql"] == {"pg_hba": ["local all all peer"]}
-    assert by_object["Database app-app"]["notes"] == ["role app_admin is made", "role app_rw is made"]
+    assert by_object["Database app-app"]["notes"] == ["role app_admin will be created", "role app_rw will be created"]
     assert not any(each["statements"] for each in entries)
 
 
@@ -172,7 +172,7 @@ def test_database_owned_by_another_resource_is_denied(cluster: CliCluster, tmp_p
     [
         (postgres(postgresVersion="16"), "older than the class's 17"),
         (postgres(storage="10Gi"), "cannot be reduced from 50Gi to 10Gi"),
-        (manifest("PostgresCluster", "orders", {"class": "none"}), "there is no PostgresClusterClass none"),
+        (manifest("PostgresCluster", "orders", {"class": "none"}), "PostgresClusterClass none not found"),
         (postgres(instances="many"), "spec.instances"),
         (databases("postgres"), "is reserved by PostgreSQL"),
     ],

@@ -180,8 +180,8 @@ def test_provider_must_be_applied_before_planning(cluster: CliCluster, tmp_path:
     (entry,), code = plan(cluster, tmp_path, provider, manifest(providerRef={"name": "new"}))
     assert (entry["action"], code) == ("deny", 1)
     assert entry["message"] == (
-        "ProviderConfig a/new is only among the manifests: apply it, and plan again when it is Ready; --offline prints "
-        "the SQL until then"
+        "ProviderConfig a/new has not been applied yet; apply it and plan again when it is Ready, "
+        "or use --offline to print the SQL"
     )
 
 
@@ -208,7 +208,7 @@ def test_drops_beyond_the_cap_are_marked_as_waiting(
     entries = plan(cluster, tmp_path, manifest(), options=("--prune",))[0]
     assert [each["action"] for each in entries] == ["create", "drop", "drop"]
     assert not entries[1]["notes"]
-    assert "it waits: ProviderConfig a/default reached its limit of 1 drop" in entries[2]["notes"][0]
+    assert "the drop will be delayed: ProviderConfig a/default reached its limit of 1 drop" in entries[2]["notes"][0]
 
 
 def test_change_that_locks_freehold_out_is_denied(
@@ -232,7 +232,7 @@ def test_future_ownership_grant_to_another_role_is_noted(
     account.content = ({"privilege": "OWNERSHIP", "grant_on": "SCHEMA", "grantee_name": owner},)
     (entry,), _ = plan(cluster, tmp_path, manifest("s", "Schema", databaseName="D"))
     assert entry["action"] == "create"
-    assert any(f"role {owner} would own it from birth on" in note for note in entry["notes"]) is noted
+    assert any(f"would give the object to role {owner}," in note for note in entry["notes"]) is noted
 
 
 @pytest.mark.usefixtures("account")
@@ -266,5 +266,5 @@ def test_usage_error_exits_1(cluster: CliCluster) -> None:
 def test_dependencies_are_ordered_first_and_cycles_raise() -> None:
     a, b, c = (Key("Database", "n", each) for each in "abc")
     assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
-    with pytest.raises(DependencyCycleError, match="wait for each other"):
+    with pytest.raises(DependencyCycleError, match="dependency cycle"):
         list(topological_levels({a: [b], b: [a]}))

@@ -36,14 +36,14 @@ def test_unowned_object_exits_1(cluster: CliCluster) -> None:
     cluster.add_claim(make_identity("TABLE", "DB", "S", "ORDERS"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "DB.S")
     assert (result.exit_code, result.stdout) == (1, "")
-    assert result.stderr == 'error: no resource of this cluster owns "DB"."S"\n'
+    assert result.stderr == 'error: no resource in this cluster owns "DB"."S"\n'
 
 
 def test_name_differing_only_in_case_is_suggested(cluster: CliCluster) -> None:
     cluster.add_claim(make_identity("TABLE", "DB", "S", "orders"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "db.s.orders")
     assert result.exit_code == 1
-    assert 'but there is "DB"."S"."orders": put in double quotes' in result.stderr
+    assert 'did you mean "DB"."S"."orders"? Double-quote' in result.stderr
 
 
 def test_all_matches_are_listed_unless_filtered(cluster: CliCluster) -> None:
@@ -52,7 +52,7 @@ def test_all_matches_are_listed_unless_filtered(cluster: CliCluster) -> None:
     cluster.add_claim(make_identity("DATABASE", "X", account="R.OTHER"), "b", "x", account="ACME.TEST")
     result = cluster.run("whoowns", "x")
     assert result.exit_code == 0
-    assert "warning: 3 objects have that name" in result.stderr
+    assert "warning: 3 objects match" in result.stderr
     narrowed = cluster.run("whoowns", "x", "--account", "acme-prod", "--kind", "db")
     assert len(narrowed.stdout.splitlines()) == 2
     assert narrowed.stderr == ""
@@ -81,7 +81,7 @@ def test_invalid_name_is_rejected_with_expected_format(cluster: CliCluster, text
     result = cluster.run("whoowns", text)
     assert result.exit_code == 2
     assert result.stderr.startswith("error: ")
-    assert "write DB.SCHEMA.NAME" in result.stderr
+    assert "expected DB.SCHEMA.NAME" in result.stderr
     assert len(result.stderr.splitlines()) == 1
 
 
@@ -99,8 +99,8 @@ def test_output_includes_claim_liveness(cluster: CliCluster) -> None:
     ("error", "remedy"),
     [
         (Forbidden(403, "Forbidden", "you may not"), "ClusterRole freehold-claims-view"),
-        (NotServed(404, "", "no such path"), "Freehold isn't installed here"),
-        (Unavailable(0, "", "nobody there"), "see whether kubectl reaches it"),
+        (NotServed(404, "", "no such path"), "install Freehold in this cluster"),
+        (Unavailable(0, "", "nobody there"), "check that kubectl can reach the cluster"),
     ],
 )
 def test_api_errors_exit_2_with_remedy(cluster: CliCluster, error: ApiError, remedy: str) -> None:

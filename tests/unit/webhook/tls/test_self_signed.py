@@ -186,7 +186,7 @@ async def test_missing_secret_is_logged_once_and_retried(
     running.cancel()
     errors = [record.message for record in caplog.records if record.levelname == "ERROR"]
     assert len(errors) == 1
-    assert "it comes with the chart" in errors[0]
+    assert "reapply the chart" in errors[0]
     assert reads >= 3
 
 

@@ -56,7 +56,7 @@ class ObjectFieldDiff:
 
     def __str__(self) -> str:
         actual = "not set" if self.actual is None else _format_value(self.actual)
-        return f"{self.name} is {actual}, {'will be removed' if self.reset else f'should be {_format_value(self.desired)}'}"
+        return f"{self.name} is {actual}, should be {'removed' if self.reset else _format_value(self.desired)}"
 
 
 def _format_value(value: Any) -> str:

@@ -249,8 +249,8 @@ async def test_owner_cannot_switch_to_another_account(to: str, owns: bool, outco
     if outcome is Outcome.DENIED:
         assert result.cause == "IdentityChanged"
         assert result.message == (
-            'Database a/db owns "ANALYTICS" in account ACME.PROD (AWS_EU_CENTRAL_1.AB12345), but "
-        "spec.providerRef points to account ACME.TEST (R.OTHER). "
+            'Database a/db owns "ANALYTICS" in account ACME.PROD (AWS_EU_CENTRAL_1.AB12345), but '
+            "spec.providerRef points to account ACME.TEST (R.OTHER). "
             "Revert the change, or delete and recreate the resource."
         )
         assert len(env.claims) == 1
@@ -423,7 +423,9 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     result = await env.submit("Warehouse", "a", "w", spec)
     assert result.outcome is Outcome.DENIED
-    assert result.message == ("spec.tables: invalid identifier 'a..b'; enclose parts with special characters in double quotes")
+    assert result.message == (
+        "spec.tables: invalid identifier 'a..b'; enclose parts with special characters in double quotes"
+    )
     assert env.claims == {}
 
 

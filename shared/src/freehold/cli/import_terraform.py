@@ -9,11 +9,13 @@ from __future__ import annotations
 
 import json
 import re
+import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
-from typing import Annotated, Any, TextIO
+from pathlib import Path
+from typing import Annotated, Any
 
 import typer
 import yaml
@@ -219,7 +221,14 @@ def _convert_string(key: str, value: str, field: Mapping[str, Any]) -> str | boo
 
 def import_terraform(
     state: Annotated[
-        typer.FileText, typer.Argument(help="Output of `terraform show -json`. Use - for standard input.")
+        Path,
+        typer.Argument(
+            metavar="STATE",
+            exists=True,
+            dir_okay=False,
+            allow_dash=True,
+            help="Output of `terraform show -json`. Use - for standard input.",
+        ),
     ],
     *,
     namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")] = None,
@@ -252,9 +261,10 @@ def import_terraform(
         )
 
 
-def _read_state(state: TextIO) -> list[TerraformInstance]:
+def _read_state(state: Path) -> list[TerraformInstance]:
     try:
-        return list(iter_instances(json.load(state)["values"]["root_module"]))
+        text = sys.stdin.read() if str(state) == "-" else state.read_text()
+        return list(iter_instances(json.loads(text)["values"]["root_module"]))
     except (ValueError, KeyError, TypeError, AttributeError) as error:
         raise console.fail(
             "no resources found; pass the output of `terraform show -json`", console.EXIT_USAGE

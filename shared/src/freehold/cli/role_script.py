@@ -35,7 +35,7 @@ def role_script(
     ] = None,
     warehouse: Annotated[str | None, typer.Option(help="Warehouse that the ProviderConfig uses.")] = None,
 ) -> None:
-    """Print SQL that creates a least-privilege role for Freehold."""
+    """Print SQL that creates Freehold's least-privilege role."""
     try:
         role_name = validate_name(role)
         databases = [split(each)[0] for each in database or ()]

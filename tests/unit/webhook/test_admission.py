@@ -423,9 +423,7 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     result = await env.submit("Warehouse", "a", "w", spec)
     assert result.outcome is Outcome.DENIED
-    assert result.message == (
-        "spec.tables: invalid identifier 'a..b'; enclose parts with special characters in double quotes"
-    )
+    assert result.message == ("spec.tables: invalid identifier 'a..b'")
     assert env.claims == {}
 
 

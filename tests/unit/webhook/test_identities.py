@@ -236,7 +236,7 @@ async def test_resource_with_invalid_identity_can_be_updated_and_corrected(env: 
     assert (await env.apply(OWNERSHIP, "a", **invalid)).cause == Cause.INVALID
     changed = await env.apply(OWNERSHIP, "a", old=invalid, **invalid, managementPolicies={"driftPolicy": "detect-only"})
     assert changed.outcome is Outcome.ALLOWED
-    assert changed.warnings == ("invalid identifier 'a..b'; enclose parts with special characters in double quotes",)
+    assert changed.warnings == ("invalid identifier 'a..b'",)
     assert (await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.", roleName="R")).cause == Cause.INVALID
     corrected = await env.apply(OWNERSHIP, "a", old=invalid, tableName="a.b.c", roleName="R")
     assert corrected.outcome is Outcome.ALLOWED

@@ -222,13 +222,7 @@ def _convert_string(key: str, value: str, field: Mapping[str, Any]) -> str | boo
 def import_terraform(
     state: Annotated[
         Path,
-        typer.Argument(
-            metavar="STATE",
-            exists=True,
-            dir_okay=False,
-            allow_dash=True,
-            help="Output of `terraform show -json`. Use - for standard input.",
-        ),
+        typer.Argument(metavar="STATE", help="Output of `terraform show -json`. Use - for standard input."),
     ],
     *,
     namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")] = None,
@@ -265,6 +259,8 @@ def _read_state(state: Path) -> list[TerraformInstance]:
     try:
         text = sys.stdin.read() if str(state) == "-" else state.read_text()
         return list(iter_instances(json.loads(text)["values"]["root_module"]))
+    except OSError as error:
+        raise console.fail(f"{state}: {error.strerror}", console.EXIT_USAGE) from error
     except (ValueError, KeyError, TypeError, AttributeError) as error:
         raise console.fail(
             "no resources found; pass the output of `terraform show -json`", console.EXIT_USAGE

@@ -325,7 +325,7 @@ spec:
                   properties:
                     completedAt: {format: date-time, type: string}
                     phase:
-                      enum: [Held, Upgrading, Completed, Failed]
+                      enum: [Blocked, Upgrading, Completed, Failed]
                       type: string
                     sourcePgVersion: {type: string}
                     startedAt: {format: date-time, type: string}

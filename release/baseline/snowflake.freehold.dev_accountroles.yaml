@@ -54,9 +54,6 @@ spec:
                   name: {default: default, maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 type: object
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -69,7 +66,6 @@ spec:
             x-kubernetes-validations:
             - {rule: '!(self.name in [''ACCOUNTADMIN'', ''ORGADMIN'', ''GLOBALORGADMIN'', ''SECURITYADMIN'', ''USERADMIN'', ''SYSADMIN'', ''PUBLIC''])'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

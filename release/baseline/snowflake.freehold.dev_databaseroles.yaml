@@ -69,9 +69,6 @@ spec:
                   name: {default: default, maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 type: object
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -86,7 +83,6 @@ spec:
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
             - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -31,12 +31,6 @@ spec:
               dropPublicSchemaOnCreation: {type: boolean}
               enableConsoleOutput: {type: boolean}
               externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-              externalVolumeRef:
-                properties:
-                  name: {maxLength: 253, minLength: 1, type: string}
-                  namespace: {maxLength: 253, minLength: 1, type: string}
-                required: [name]
-                type: object
               logEventLevel:
                 enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
                 type: string
@@ -99,9 +93,6 @@ spec:
                 enum: [COMPATIBLE, OPTIMIZED]
                 type: string
               suspendTaskAfterNumFailures: {format: int64, minimum: 0, type: integer}
-              tags:
-                additionalProperties: {type: string}
-                type: object
               taskAutoRetryAttempts: {format: int64, maximum: 30, minimum: 0, type: integer}
               traceLevel:
                 enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
@@ -122,11 +113,8 @@ spec:
             required: [name]
             type: object
             x-kubernetes-validations:
-            - {rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'}
             - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.externalVolumeRef)'}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

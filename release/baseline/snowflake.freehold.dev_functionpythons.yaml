@@ -52,14 +52,6 @@ spec:
                 enum: [Delete, Orphan]
                 type: string
               enableConsoleOutput: {type: boolean}
-              externalAccessIntegrationRefs:
-                items:
-                  properties:
-                    name: {maxLength: 253, minLength: 1, type: string}
-                    namespace: {maxLength: 253, minLength: 1, type: string}
-                  required: [name]
-                  type: object
-                type: array
               externalAccessIntegrations:
                 items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                 maxItems: 100
@@ -171,7 +163,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.externalAccessIntegrationRefs)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -29,7 +29,6 @@ spec:
               deletionPolicy:
                 enum: [Delete, Orphan]
                 type: string
-              force: {type: boolean}
               managementPolicies:
                 default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
                 properties:
@@ -113,7 +112,6 @@ spec:
             - {rule: has(self.tableName) == has(oldSelf.tableName)}
             - {rule: has(self.tableRef) == has(oldSelf.tableRef)}
             - {rule: has(self.viewRef) == has(oldSelf.viewRef)}
-            - {rule: '!has(self.force)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -85,7 +85,7 @@ spec:
             x-kubernetes-validations:
             - {rule: '(has(self.policyName) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
             - {rule: (self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))}
-            - {rule: '!has(self.targetName) || !has(self.targetRef)'}
+            - {rule: '(has(self.targetName) ? 1 : 0) + (has(self.targetRef) ? 1 : 0) <= 1'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
             - {rule: has(self.targetName) == has(oldSelf.targetName)}
             - {rule: has(self.targetRef) == has(oldSelf.targetRef)}

@@ -174,7 +174,6 @@ spec:
               workloadIdentity:
                 properties:
                   audience: {type: string}
-                  entraResource: {type: string}
                   provider:
                     default: OIDC
                     enum: [OIDC, AWS, GCP, Azure]
@@ -184,7 +183,6 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '!has(self.tokenFilePath)'}
                 - {rule: '!has(self.audience)'}
-                - {rule: '!has(self.entraResource)'}
             required: [authenticationType]
             type: object
             x-kubernetes-validations:

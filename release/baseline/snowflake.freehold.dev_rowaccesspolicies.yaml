@@ -95,9 +95,6 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -115,7 +112,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

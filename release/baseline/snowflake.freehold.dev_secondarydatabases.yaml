@@ -31,12 +31,6 @@ spec:
                 type: string
               enableConsoleOutput: {type: boolean}
               externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-              externalVolumeRef:
-                properties:
-                  name: {maxLength: 253, minLength: 1, type: string}
-                  namespace: {maxLength: 253, minLength: 1, type: string}
-                required: [name]
-                type: object
               logEventLevel:
                 enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
                 type: string
@@ -105,10 +99,8 @@ spec:
             required: [name, asReplicaOf]
             type: object
             x-kubernetes-validations:
-            - {rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'}
             - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.externalVolumeRef)'}
           status:
             default: {observedGeneration: -1}
             properties:

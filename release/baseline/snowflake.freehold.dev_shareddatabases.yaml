@@ -21,7 +21,6 @@ spec:
             properties:
               catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               comment: {maxLength: 1000000, type: string}
-              dataRetentionTimeInDays: {format: int64, type: integer}
               defaultDDLCollation: {maxLength: 256, type: string}
               defaultNotebookComputePoolCPU: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               defaultNotebookComputePoolGPU: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
@@ -30,12 +29,6 @@ spec:
                 type: string
               enableConsoleOutput: {type: boolean}
               externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-              externalVolumeRef:
-                properties:
-                  name: {maxLength: 253, minLength: 1, type: string}
-                  namespace: {maxLength: 253, minLength: 1, type: string}
-                required: [name]
-                type: object
               fromListing:
                 maxLength: 1024
                 minLength: 1
@@ -66,10 +59,6 @@ spec:
                     type: string
                   observeOnly: {default: false, type: boolean}
                 type: object
-              maxDataExtensionTimeInDays: {format: int64, type: integer}
-              metricLevel:
-                enum: [ALL, NONE]
-                type: string
               name:
                 maxLength: 255
                 minLength: 1
@@ -90,9 +79,6 @@ spec:
                 enum: [COMPATIBLE, OPTIMIZED]
                 type: string
               suspendTaskAfterNumFailures: {format: int64, minimum: 0, type: integer}
-              tags:
-                additionalProperties: {type: string}
-                type: object
               taskAutoRetryAttempts: {format: int64, maximum: 30, minimum: 0, type: integer}
               traceLevel:
                 enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
@@ -114,12 +100,7 @@ spec:
             x-kubernetes-validations:
             - {rule: '(has(self.fromShare) ? 1 : 0) + (has(self.fromListing) ? 1 : 0) == 1'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.dataRetentionTimeInDays)'}
-            - {rule: '!has(self.maxDataExtensionTimeInDays)'}
-            - {rule: '!has(self.externalVolumeRef)'}
-            - {rule: '!has(self.metricLevel)'}
             - {rule: has(self.fromListing) == has(oldSelf.fromListing)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -60,9 +60,6 @@ spec:
                 type: object
               secureObjectsOnly: {type: boolean}
               shareRestrictions: {type: boolean}
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -75,7 +72,6 @@ spec:
             x-kubernetes-validations:
             - {rule: (!has(self.shareRestrictions)) || (has(self.accounts))}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -66,14 +66,6 @@ spec:
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 type: object
               revert: {maxLength: 100000, minLength: 1, type: string}
-              secretParameters:
-                items:
-                  properties:
-                    key: {maxLength: 253, minLength: 1, type: string}
-                    name: {maxLength: 253, minLength: 1, type: string}
-                  required: [name, key]
-                  type: object
-                type: array
               timeoutSeconds: {format: int64, maximum: 540, minimum: 1, type: integer}
               update: {maxLength: 100000, minLength: 1, type: string}
               useRole:
@@ -91,7 +83,6 @@ spec:
             - {rule: '!has(self.context) || !has(self.context.schema) || has(self.context.database)'}
             - {rule: '!self.managementPolicies.observeOnly || has(self.observe)'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.secretParameters)'}
           status:
             default: {observedGeneration: -1}
             properties:

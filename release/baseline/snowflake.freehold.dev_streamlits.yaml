@@ -21,12 +21,6 @@ spec:
             properties:
               comment: {maxLength: 1000000, type: string}
               computePool: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-              computePoolRef:
-                properties:
-                  name: {maxLength: 253, minLength: 1, type: string}
-                  namespace: {maxLength: 253, minLength: 1, type: string}
-                required: [name]
-                type: object
               databaseName:
                 maxLength: 255
                 minLength: 1
@@ -45,14 +39,6 @@ spec:
               deletionPolicy:
                 enum: [Delete, Orphan]
                 type: string
-              externalAccessIntegrationRefs:
-                items:
-                  properties:
-                    name: {maxLength: 253, minLength: 1, type: string}
-                    namespace: {maxLength: 253, minLength: 1, type: string}
-                  required: [name]
-                  type: object
-                type: array
               externalAccessIntegrations:
                 items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                 maxItems: 100
@@ -148,9 +134,8 @@ spec:
             - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
             - {rule: '(has(self.from) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) + (has(self.rootLocation) ? 1 : 0) <= 1'}
             - {rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) <= 1'}
-            - {rule: '(has(self.computePool) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) <= 1'}
             - {rule: (!has(self.rootLocation)) || (has(self.mainFile))}
-            - {rule: (!has(self.computePool) && !has(self.computePoolRef)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))}
+            - {rule: (!has(self.computePool)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))}
             - {rule: (!has(self.rootLocation)) || (!has(self.runtimeName) && !has(self.secrets))}
             - {rule: '!has(self.mainFile) || !self.mainFile.contains(''/'') || has(self.rootLocation) || (has(self.runtimeName) && self.runtimeName.contains(''CONTAINER''))'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
@@ -158,8 +143,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.computePoolRef)'}
-            - {rule: '!has(self.externalAccessIntegrationRefs)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -34,7 +34,6 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '(has(self.timestamp) ? 1 : 0) + (has(self.offset) ? 1 : 0) + (has(self.statement) ? 1 : 0) + (has(self.stream) ? 1 : 0) == 1'}
               comment: {maxLength: 1000000, type: string}
-              copyGrants: {type: boolean}
               databaseName:
                 maxLength: 255
                 minLength: 1
@@ -109,9 +108,6 @@ spec:
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name]
                 type: object
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -132,8 +128,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.copyGrants)'}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -82,16 +82,12 @@ spec:
                         namespace: {maxLength: 253, minLength: 1, type: string}
                       required: [name]
                       type: object
-                    tags:
-                      additionalProperties: {type: string}
-                      type: object
                     type: {maxLength: 16384, minLength: 1, type: string}
                   required: [name, type]
                   type: object
                   x-kubernetes-validations:
                   - {rule: '(has(self.default) ? 1 : 0) + (has(self.sequence) ? 1 : 0) + (has(self.sequenceRef) ? 1 : 0) + (has(self.identity) ? 1 : 0) + (has(self.expression) ? 1 : 0) <= 1'}
                   - {rule: '!has(self.expression) || !has(self.nullable) || self.nullable'}
-                  - {rule: '!has(self.tags)'}
                 maxItems: 2000
                 minItems: 1
                 type: array
@@ -141,7 +137,6 @@ spec:
                 type: array
                 x-kubernetes-list-map-keys: [name]
                 x-kubernetes-list-type: map
-              copyGrants: {type: boolean}
               dataRetentionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
               databaseName:
                 maxLength: 255
@@ -253,9 +248,6 @@ spec:
                   policy: {maxLength: 1024, minLength: 1, type: string}
                 required: [policy, columns]
                 type: object
-              tags:
-                additionalProperties: {type: string}
-                type: object
               transient: {type: boolean}
               useRole:
                 maxLength: 255
@@ -276,8 +268,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.copyGrants)'}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -64,7 +64,6 @@ spec:
                 x-kubernetes-list-map-keys: [name]
                 x-kubernetes-list-type: map
               comment: {maxLength: 1000000, type: string}
-              copyGrants: {type: boolean}
               dataMetricFunctions:
                 items:
                   properties:
@@ -170,9 +169,6 @@ spec:
                 - {rule: self == oldSelf}
               secure: {type: boolean}
               statement: {maxLength: 1000000, minLength: 1, type: string}
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -192,8 +188,6 @@ spec:
             - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
             - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
             - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
-            - {rule: '!has(self.copyGrants)'}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

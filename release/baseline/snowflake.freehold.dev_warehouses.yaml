@@ -95,9 +95,6 @@ spec:
                 items: {maxLength: 1024, type: string}
                 maxItems: 1000
                 type: array
-              tags:
-                additionalProperties: {type: string}
-                type: object
               useRole:
                 maxLength: 255
                 minLength: 1
@@ -145,7 +142,6 @@ spec:
             - {rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.statementTimeoutInSeconds) || (self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= 5)'}
             - {rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.maxClusterCount) || self.maxClusterCount <= 10'}
             - {rule: has(self.useRole) == has(oldSelf.useRole)}
-            - {rule: '!has(self.tags)'}
           status:
             default: {observedGeneration: -1}
             properties:

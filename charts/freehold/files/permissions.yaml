@@ -158,7 +158,7 @@ schema:
 - apiGroups: [freehold.dev]
   resources: [claims]
   verbs: [get, list, watch, create, update, delete]
-postgres-made:
+postgres-children:
 - apiGroups: [barmancloud.cnpg.io]
   resources: [objectstores]
   verbs: [get, list, watch, create, patch, delete]

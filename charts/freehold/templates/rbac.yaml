@@ -194,11 +194,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ $fullname }}-postgres-made
+  name: {{ $fullname }}-postgres-children
   labels:
     {{- $labels | nindent 4 }}
 rules:
-  {{- get $permissions "postgres-made" | toYaml | nindent 2 }}
+  {{- get $permissions "postgres-children" | toYaml | nindent 2 }}
   # Request a switchover, as `kubectl cnpg promote` does.
   - apiGroups: [postgresql.cnpg.io]
     resources: [clusters/status]
@@ -211,13 +211,13 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $namespace | empty | ternary "ClusterRoleBinding" "RoleBinding" }}
 metadata:
-  name: {{ $fullname }}-postgres-made
+  name: {{ $fullname }}-postgres-children
   {{- with $namespace }}
   namespace: {{ quote . }}
   {{- end }}
   labels:
     {{- $labels | nindent 4 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $fullname }}-postgres-made}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $fullname }}-postgres-children}
 {{- include "freehold.controllerSubjects" (dict "root" $ "domains" (list "postgres")) }}
 {{- end }}
 {{- end }}

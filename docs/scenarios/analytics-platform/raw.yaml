@@ -46,7 +46,7 @@ spec:
   storageAllowedLocations: [s3://example-lake/]
   comment: Access to the data lake
 ---
-# Exports the integration's name for programs that copy files.
+# Exports the integration's name for applications that copy files.
 apiVersion: freehold.dev/v1alpha1
 kind: FieldExport
 metadata:

@@ -145,7 +145,7 @@ def run_release(
         stack.callback(emulator.stop)
         team = Tenant(release.control_plane, emulator, TEAM)
         release.create("v1", "Namespace", TEAM)
-        for account in "prometheus", "stranger":
+        for account in "prometheus", "outsider":
             release.create("v1", "ServiceAccount", account, TEAM)
         reader = ("--clusterrole=freehold-metrics-reader", f"--serviceaccount={TEAM}:prometheus")
         release.kubectl("create", "clusterrolebinding", "prometheus", *reader)
@@ -202,7 +202,7 @@ def test_metrics_are_served_over_tls_to_authorized_readers_only(
     request: pytest.FixtureRequest, fixture: str, component: str
 ) -> None:
     running: RunningRelease = request.getfixturevalue(fixture)
-    assert [running.scrape(component, each)[0] for each in (None, "stranger")] == [401, 403]
+    assert [running.scrape(component, each)[0] for each in (None, "outsider")] == [401, 403]
     assert running.metric_sum(component, "freehold_kubernetes_requests_total")
 
 

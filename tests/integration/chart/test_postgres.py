@@ -76,7 +76,9 @@ def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
 
 def test_namespaced_release_only_accesses_secrets_in_watched_namespaces(release: Release) -> None:
     manifests = release.manifests(POSTGRES_ENABLED, "watchNamespaces={team-a,team-b}")
-    bound = [each for each in manifests if each["metadata"]["name"] == "freehold-postgres-made" and "roleRef" in each]
+    bound = [
+        each for each in manifests if each["metadata"]["name"] == "freehold-postgres-children" and "roleRef" in each
+    ]
     assert {(each["kind"], each["metadata"]["namespace"]) for each in bound} == {
         ("RoleBinding", "team-a"),
         ("RoleBinding", "team-b"),
@@ -97,7 +99,7 @@ def test_postgres_controller_gets_no_snowflake_settings(release: Release) -> Non
 
 def test_nothing_is_rendered_when_postgres_is_disabled(release: Release) -> None:
     assert "postgres" not in containers(release.manifests())
-    assert not [each for each in of_kind(release.manifests(), "ClusterRole") if "-made" in each["metadata"]["name"]]
+    assert not [each for each in of_kind(release.manifests(), "ClusterRole") if "-children" in each["metadata"]["name"]]
 
 
 def test_read_only_mode_rejects_postgres(release: Release) -> None:

@@ -22,7 +22,7 @@ async def test_metrics_require_authorization_and_probes_do_not(
     bound = (f"--clusterrole={namespace}", f"--serviceaccount={namespace}:prometheus")
     kubectl("create", "clusterrolebinding", namespace, *bound)
     tokens = {"nobody": "", "forger": "forged"}
-    for name in ("prometheus", "stranger"):
+    for name in ("prometheus", "outsider"):
         kubectl("create", "serviceaccount", name, "-n", namespace)
         tokens[name] = kubectl("create", "token", name, "-n", namespace).stdout.strip()
     authority = LocalCA()
@@ -39,7 +39,7 @@ async def test_metrics_require_authorization_and_probes_do_not(
         assert {name: await get(f"https://127.0.0.1:{metrics}/metrics", token) for name, token in tokens.items()} == {
             "nobody": (401, False),
             "forger": (401, False),
-            "stranger": (403, False),
+            "outsider": (403, False),
             "prometheus": (200, True),
         }
         assert await get(f"http://127.0.0.1:{probes}/metrics", tokens["prometheus"]) == (404, False)

@@ -87,7 +87,7 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "backups without destination": (CLASS, ("cnpg", "backup"), {}, "requires cnpg.backup.volumeSnapshot or"),
     "backups without schedule": (CLASS, ("config", "backup", "schedule"), REMOVE, "backup.schedule is required"),
     "a schedule with seconds": (CLASS, ("config", "backup", "schedule"), "0 0 2 * * *", "should match"),
-    "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "requires connectionPooler.enabled"),
+    "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "requires connectionPooler"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
     "custom certificates": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
@@ -105,7 +105,7 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "two sources": (CLUSTER, (*RESTORE, "cluster"), {"name": "live"}, "exactly one of"),
     "no source": (CLUSTER, (*RESTORE, "volumeSnapshot"), REMOVE, "exactly one of"),
     "clone with recovery target": (
-        CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "cloned in its current state"
+        CLUSTER, RESTORE, {"cluster": {"name": "live"}, "recoveryTarget": {"type": "immediate"}}, "is cloned in its"
     ),
     "snapshot recovery target without WAL archive": (
         CLUSTER, (*RESTORE, "volumeSnapshot", "walArchive"), REMOVE, "requires volumeSnapshot.walArchive"

@@ -22,6 +22,7 @@ from freehold.admission.options import (
     SqlStatementDenied,
     SqlStatementWords,
     WorkloadIdentityNamespaces,
+    run_command,
     with_option_groups,
 )
 from freehold.catalog import registry
@@ -43,9 +44,7 @@ from freehold_webhook.server import AdmissionServer
 def main() -> None:
     """Entry point."""
     gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
-    app = typer.Typer(add_completion=False, rich_markup_mode=None)
-    app.command()(run)
-    app()
+    run_command(run)
 
 
 @with_option_groups

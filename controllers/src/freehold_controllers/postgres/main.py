@@ -7,9 +7,7 @@ from collections.abc import Iterable
 from functools import partial
 from random import SystemRandom
 
-import typer
-
-from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, with_option_groups
+from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, run_command, with_option_groups
 from freehold.api.resource import Domain, ResourceType
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import resolve_holder
@@ -142,4 +140,4 @@ async def _reconcile(by_kind: dict[str, Reconcile], key: Key, not_before: float)
 
 def main() -> None:
     """Run the `freehold-postgres` command."""
-    typer.run(run)
+    run_command(run)

@@ -24,6 +24,7 @@ from freehold.admission.options import (
     SqlStatements,
     SqlStatementWords,
     WorkloadIdentityNamespaces,
+    run_command,
     with_option_groups,
 )
 from freehold.api.annotations import LOCK_LABEL as TURN
@@ -178,7 +179,7 @@ def start(
                 )
             )
 
-    typer.run(run)
+    run_command(run)
 
 
 async def serve(

@@ -76,3 +76,10 @@ def _keyword_parameters(target: Any) -> dict[str, inspect.Parameter]:
     hints = get_type_hints(target, include_extras=True)
     declared = inspect.signature(target).parameters
     return {name: each.replace(kind=each.KEYWORD_ONLY, annotation=hints[name]) for name, each in declared.items()}
+
+
+def run_command(command: Callable[..., None]) -> None:
+    """Run a function as the only command of this process, with plain help text."""
+    app = typer.Typer(add_completion=False, rich_markup_mode=None)
+    app.command()(command)
+    app()

@@ -133,7 +133,7 @@ def render_permissions(declarations: Iterable[DeclaredKind], provider_config: Re
     domains = sorted({Domain.ACCOUNT, *(each.domain for each in declared)}, key=lambda domain: domain.value)
     roles = {"webhook": webhook_rules(declared, provider_config)}
     roles |= {domain.value: controller_rules(domain, declared, provider_config) for domain in domains}
-    roles |= {f"{domain.value}-made": rules for domain in domains if (rules := child_rules(domain, declared))}
+    roles |= {f"{domain.value}-children": rules for domain in domains if (rules := child_rules(domain, declared))}
     roles |= user_roles(declared, provider_config)
     document = {
         "admission": [

@@ -160,7 +160,7 @@ def mixed_document() -> Mapping[str, Any]:
         ("postgres", "providerconfigs", set()),
         ("postgres", "providerconfigs/status", set()),
         ("postgres", "widgets", set()),
-        ("postgres-made", "widgets", READ | {"create", "patch", "delete"}),
+        ("postgres-children", "widgets", READ | {"create", "patch", "delete"}),
         ("account", "gammas", READ),
         ("account", "gammas/status", set()),
         ("schema", "gammas", set()),

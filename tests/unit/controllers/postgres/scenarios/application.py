@@ -87,4 +87,5 @@ class Application:
 
 def _format_claim(claim: Object) -> str:
     spec = claim.spec
-    return f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {spec.get('ownership', {}).get('origin')}"
+    origin = spec.get("ownership", {}).get("origin")
+    return f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {origin}"

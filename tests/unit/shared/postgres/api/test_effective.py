@@ -123,7 +123,7 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
     "an older minor": ({"postgresVersion": "17.4"}, {}, {"postgresVersion": "17.2"}, "older than the class's 17.4"),
     "too old for CloudNativePG": ({"postgresVersion": "13"}, {}, {}, "does not support version 13"),
     "class image of another major version": (
-        {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "must start with the major version of postgresVersion, 19"
+        {"postgresImage": "r/postgres:18.1"}, {}, {"postgresVersion": "19"}, "version of postgresVersion, 19"
     ),
     "poolers without configuration": (POOLED, {"connectionPooler": None}, {}, "does not configure poolers"),
     "read-only pooler without standby": (
@@ -138,10 +138,10 @@ INVALID_CASES: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any]
     "backups without destination": (NIGHTLY, {"backup": None}, {}, "has no backup destination"),
     "invalid hour": (NIGHTLY, {}, {"backup": {"schedule": "0 25 * * *"}}, "invalid hour '25'"),
     "recovery without source": (
-        {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "the class has no object storage"
+        {}, {"backup": {}}, {"bootstrapFrom": {"objectStorage": {"serverName": "old"}}}, "has no object storage"
     ),
     "archive overwrites its source": (
-        NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "write to the archive that it is restored from"
+        NIGHTLY, {}, {"bootstrapFrom": {"objectStorage": {"serverName": NAME}}}, "would write to the archive"
     ),
     "clone of itself": ({}, {}, {"bootstrapFrom": {"cluster": {"name": NAME}}}, "cannot be cloned from itself"),
     "WAL snapshot without WAL volume": (
